@@ -20,27 +20,6 @@ UnixMillis as_signed(UnixMillis time) {
   return {time.value / 1000 * 1000};
 }
 
-Outcome<void> add_appeal_deadline(Records& records, const OrderDesk& orders, Restriction& one) {
-  DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(one.hash));
-  if (appeals.empty()) return {};
-  const StoredAppeal& appeal = appeals.front();
-  DAYMARK_TRY(
-      const order::Charter charter,
-      about(order::parse_charter(orders.charters().in_force(appeal.logged_at).encoded), "charter"));
-  one.detail = appeal.hash;
-  one.appeal_deadline = appeal.logged_at + charter.bounds.appeal;
-  DAYMARK_TRY(const std::vector<StoredOrder> all, records.binding_orders());
-  const auto confirms = [&](const StoredOrder& stored) {
-    if (stored.kind != order::OrderKind::suspend || !stored.publication) return false;
-    const Result<order::OrderFile> file = order::parse_order_file(stored.file);
-    const auto scope = file ? order::parse_scope(file->content) : fail(file.error());
-    return scope && equal(scope->appeal, appeal.hash) &&
-           stored.publication->logged_at <= one.appeal_deadline;
-  };
-  if (std::ranges::any_of(all, confirms)) one.appeal_deadline = one.until;
-  return {};
-}
-
 Outcome<void> add_policy_terms(Records& records, Restriction& one) {
   DAYMARK_TRY(const auto stored, records.order(one.hash));
   if (!stored) return refuse(errc::authority_not_found, "policy");
@@ -151,6 +130,27 @@ Outcome<void> CarriedRestrictions::check(ByteView enrolment) const {
   return refuse(
       errc::authority_order_overtaken, "enrolment",
       "it does not carry the restrictions that now apply to this GPU; admit the GPU again");
+}
+
+Outcome<void> add_appeal_deadline(Records& records, const OrderDesk& orders, Restriction& one) {
+  DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(one.hash));
+  if (appeals.empty()) return {};
+  const StoredAppeal& appeal = appeals.front();
+  DAYMARK_TRY(
+      const order::Charter charter,
+      about(order::parse_charter(orders.charters().in_force(appeal.logged_at).encoded), "charter"));
+  one.detail = appeal.hash;
+  one.appeal_deadline = appeal.logged_at + charter.bounds.appeal;
+  DAYMARK_TRY(const std::vector<StoredOrder> all, records.binding_orders());
+  const auto confirms = [&](const StoredOrder& stored) {
+    if (stored.kind != order::OrderKind::suspend || !stored.publication) return false;
+    const Result<order::OrderFile> file = order::parse_order_file(stored.file);
+    const auto scope = file ? order::parse_scope(file->content) : fail(file.error());
+    return scope && equal(scope->appeal, appeal.hash) &&
+           stored.publication->logged_at <= one.appeal_deadline;
+  };
+  if (std::ranges::any_of(all, confirms)) one.appeal_deadline = one.until;
+  return {};
 }
 
 Outcome<ChipRecord> enrolled_chip(ByteView content) {

@@ -40,6 +40,11 @@ class CarriedRestrictions {
   std::multimap<std::string, RestrictedChip> by_serial_;
 };
 
+/// Sets the appeal of a suspension and its deadline, if it was appealed. Errors: those of the
+/// records.
+[[nodiscard]] Outcome<void> add_appeal_deadline(Records& records, const OrderDesk& orders,
+                                                order::Restriction& one);
+
 /// The record of the chip that an enrolment names, still without a slot. Errors: those of the
 /// parsers.
 [[nodiscard]] Outcome<ChipRecord> enrolled_chip(ByteView enrolment);

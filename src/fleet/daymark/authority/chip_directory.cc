@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/authority.h"
+#include "daymark/authority/carried_restrictions.h"
 #include "daymark/authority/denial_cases.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_node.h"
@@ -144,7 +145,11 @@ Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
   DenialCases cases(authority_.records(), authority_.orders());
   DAYMARK_TRY(const auto standing, authority_.orders().restrictions_on(chip));
   for (const auto& [one, charter, logged] : standing) {
-    if (one.is_suspension()) out.suspension = {one.from, one.until};
+    if (one.is_suspension()) {
+      order::Restriction appealed = one;
+      DAYMARK_CHECK(add_appeal_deadline(authority_.records(), authority_.orders(), appealed));
+      if (appealed.end() > authority_.clock().now()) out.suspension = {one.from, appealed.end()};
+    }
     if (!one.is_denial()) continue;
     out.denial = name_of(CaseState::denied);
     out.denial_period = {out.denial_period ? out.denial_period->from : one.from, one.until};

@@ -16,9 +16,11 @@ namespace {
 const Phrase& work_phrase(WorkState before, WorkState after) {
   if (after == WorkState::released) return phrase::is_released;
   if (after == WorkState::suspended) return phrase::suspension_begins;
+  if (after == WorkState::denied) return phrase::denial_begins;
   if (after == WorkState::lapsed) return phrase::lapse_begins;
   if (before == WorkState::released) return phrase::release_averted;
   if (before == WorkState::suspended) return phrase::suspension_ends;
+  if (before == WorkState::denied) return phrase::denial_ends;
   if (before == WorkState::lapsed) return phrase::lapse_ends;
   return after == WorkState::limited ? phrase::limits_begin : phrase::limits_end;
 }
@@ -68,7 +70,8 @@ std::string clause_of(const Change& change, std::string_view gpus, Language lang
 bool ends_a_restriction(const Change& change) {
   const auto is_stop = [](std::uint64_t value) {
     const auto state = static_cast<WorkState>(value);
-    return state == WorkState::lapsed || state == WorkState::suspended;
+    return state == WorkState::lapsed || state == WorkState::denied ||
+           state == WorkState::suspended;
   };
   if (change.aspect == Aspect::work) return is_stop(change.before) && !is_stop(change.after);
   return is_identifier(change.aspect) && change.after == 0;
@@ -83,9 +86,7 @@ std::string date_text(UnixMillis time) {
 std::string describe(const Change& change, std::string_view gpus, Language language) {
   std::string out =
       phrase::dated.format(language, date_text(change.from), clause_of(change, gpus, language));
-  const bool is_release =
-      change.aspect == Aspect::work && static_cast<WorkState>(change.after) == WorkState::released;
-  if (change.until == never || is_release) return out;
+  if (change.until == never) return out;
   const Phrase& end = ends_a_restriction(change) ? phrase::would_last_until : phrase::lasts_until;
   return out + end.format(language, date_text(change.until));
 }

@@ -12,12 +12,12 @@ constexpr std::array all_aspects{Aspect::work,           Aspect::cluster,     As
                                  Aspect::geofence,       Aspect::policy,      Aspect::allowance_cap,
                                  Aspect::allowance_added};
 
-WorkState work_state(State state) {
-  switch (state) {
+WorkState work_state(const Entitlement& one) {
+  switch (one.state) {
     case State::observing: return WorkState::unrestricted;
     case State::licensed:
     case State::grace: return WorkState::limited;
-    case State::lapsed: return WorkState::lapsed;
+    case State::lapsed: return one.cause == Cause::denial ? WorkState::denied : WorkState::lapsed;
     case State::suspended: return WorkState::suspended;
     case State::released: return WorkState::released;
   }
@@ -26,7 +26,7 @@ WorkState work_state(State state) {
 
 /// A GPU that can't work has no limits to speak of, and a release says all that there is to say.
 std::optional<std::uint64_t> value_of(Aspect aspect, const Entitlement& one) {
-  if (aspect == Aspect::work) return static_cast<std::uint64_t>(work_state(one.state));
+  if (aspect == Aspect::work) return static_cast<std::uint64_t>(work_state(one));
   if (!one.may_work() || one.state == State::released) return std::nullopt;
   if (aspect == Aspect::allowance_cap) return one.allowance_cap;
   if (aspect == Aspect::allowance_added) return one.allowance_added;
@@ -80,7 +80,10 @@ std::vector<Change> changes_between(const History& before, const History& after,
       if (is_open && out.back().before == old_value && out.back().after == new_value) continue;
       if (is_open) out.back().until = time;
       is_open = old_value != new_value;
-      if (is_open) out.push_back({time, aspect, *old_value, *new_value});
+      if (!is_open) continue;
+      out.push_back({time, aspect, *old_value, *new_value});
+      // A release is one change, whatever else would have happened later.
+      if (entitlement_in(new_steps, time).state == State::released) break;
     }
   }
   std::ranges::sort(out);
@@ -108,7 +111,8 @@ std::string_view name_of(Aspect aspect) {
 }
 
 std::string_view name_of(WorkState state) {
-  constexpr std::array names{"unrestricted", "limited", "lapsed", "suspended", "released"};
+  constexpr std::array names{"unrestricted", "limited",   "lapsed",
+                             "denied",       "suspended", "released"};
   return names.at(static_cast<std::size_t>(state));
 }
 

@@ -23,7 +23,7 @@ enum class Aspect : std::uint8_t {
   allowance_added,
 };
 
-enum class WorkState : std::uint8_t { unrestricted, limited, lapsed, suspended, released };
+enum class WorkState : std::uint8_t { unrestricted, limited, lapsed, denied, suspended, released };
 
 /// Whether the values only tell lists, geofences or policies apart, and are 0 if none applies.
 [[nodiscard]] constexpr bool is_identifier(Aspect aspect) {

@@ -197,6 +197,7 @@ Outcome<bool> decide_case(const authority::AuthorityClient& server, const CaseVi
   const auto decides = [&](const auto& key) { return (party_bit(charter, *key) & deciders) != 0; };
   if (std::ranges::none_of(signing.keys, decides)) return false;
   DAYMARK_TRY(order::FindingFile file, decision_on(server, open, request, signing));
+  DAYMARK_CHECK(request.review(open, file));
   tlog::MemberSet signers = case_signers(open.stored, charter);
   for (const auto& key : signing.keys) {
     if (!decides(key) || (signers & party_bit(charter, *key)) != 0) continue;

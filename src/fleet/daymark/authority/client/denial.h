@@ -1,6 +1,7 @@
 // Opens, answers, decides and ends the case for denying one GPU its licence (PROTOCOL §4.3).
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -44,6 +45,8 @@ struct DenialRequest {
   /// The defaults are seven days, or the charter's periods if those are longer.
   std::optional<Millis> answer_within;
   std::optional<Millis> appeal_within;
+  /// Is called with the case and its finding before a key signs that. An error cancels the signing.
+  std::function<Outcome<void>(const CaseView&, const order::FindingFile&)> review;
 };
 
 /// Takes the case as far as the keys allow. Answering an existing case does not also decide it, and

@@ -19,6 +19,9 @@ class DenialTest : public testing::ChipFleetTest {
       EXPECT_EQ(renew(*served, {chip, 1}), 200U);
     }
     opening.chip = id(1);
+    opening.review = [](const CaseView& /*open*/, const order::FindingFile& /*file*/) {
+      return Outcome<void>();
+    };
     opening.code = "fee.unpaid";
     opening.rule = "The fee is unpaid.";
     opening.evidence = {{order::EvidenceKind::other, Digest{7}}};
@@ -36,6 +39,7 @@ class DenialTest : public testing::ChipFleetTest {
     DenialRequest request;
     request.chip = id(1);
     request.id = open.id;
+    request.review = opening.review;
     request.answer = std::move(answer);
     return advance_case(server, request, signing_as({party}));
   }

@@ -83,8 +83,13 @@ Outcome<std::string> check_restrictions(const authority::AuthorityClient& server
     const std::string line = fmt::format("GPU {} {}. Releasing it ends that permanently.",
                                          describe_chip(one), restrictions);
     if (!plan.lifts_restrictions) {
-      return refuse(errc::usage_wrong, {},
-                    line + " To do so and tell the signers, add --lift-restrictions.");
+      const char* const alternative =
+          plan.admit.empty() ? ""
+                             : " To admit the new chip ID and leave the old one as it is, run "
+                               "`daymark admit`.";
+      return refuse(
+          errc::usage_wrong, {},
+          line + " To do so and tell the signers, add --lift-restrictions." + alternative);
     }
     out += "Warning: " + line + "\n";
   }

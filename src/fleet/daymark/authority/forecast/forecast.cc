@@ -6,6 +6,7 @@
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/forecast/order_events.h"
+#include "daymark/authority/forecast/references.h"
 #include "daymark/base/time.h"
 
 namespace daymark::authority::forecast {
@@ -98,7 +99,15 @@ const LoggedBatch& repeated_batch(const FleetHistory& fleet, std::uint64_t slot)
   return batches.back();
 }
 
-void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot, UnixMillis end) {
+struct ForecastGpu {
+  std::uint64_t slot = 0;
+  UnixMillis enrolled_at;  ///< It has served none of the fleet's suspensions before this time.
+  std::set<const LoggedBatch*> untaken;  ///< The GPU did not take its leaf from these.
+};
+
+void add_leaves(History& history, const FleetHistory& fleet, const ForecastGpu& gpu,
+                UnixMillis end) {
+  const std::uint64_t slot = gpu.slot;
   const std::vector<LoggedBatch>& batches = fleet.batches.oldest_first;
   if (batches.empty()) return;
   if (fleet.batches.has_earlier) {  // The oldest terms are taken to be in force already.
@@ -106,9 +115,12 @@ void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot,
     add_leaf(history, content_at(*oldest.summary, slot), oldest.logged_at,
              -fleet.rules.bounds.notice);
   }
-  for (const LoggedBatch& batch : batches)
+  UnixMillis renewed_at;
+  for (const LoggedBatch& batch : batches) {
+    if (gpu.untaken.contains(&batch)) continue;
     add_leaf(history, content_at(*batch.summary, slot), batch.logged_at, {});
-  const LoggedBatch& newest = batches.back();
+    renewed_at = batch.logged_at;
+  }
   const LoggedBatch& repeated = repeated_batch(fleet, slot);
   const LeafContent& content = content_at(*repeated.summary, slot);
   const auto* const licence = std::get_if<entitlement::Licence>(&content);
@@ -118,24 +130,20 @@ void add_leaves(History& history, const FleetHistory& fleet, std::uint64_t slot,
   const Millis shortest{(end - fleet.now).value / 4096 + 1};
   const UnixMillis settled = fleet.now + fleet.rules.bounds.notice + assumed_renewal_period;
   const Millis period = std::min(half, assumed_renewal_period);
-  for (UnixMillis time = std::max(fleet.now, newest.logged_at + period); time < end;
+  for (UnixMillis time = std::max(fleet.now, renewed_at + period); time < end;
        time = time + std::max(shortest, time < settled ? period : half)) {
     add_leaf(history, content, repeated.logged_at, time - repeated.logged_at);
   }
 }
 
-struct ForecastGpu {
-  std::uint64_t slot = 0;
-  UnixMillis enrolled_at;  ///< It has served none of the fleet's suspensions before this time.
-};
-
 Outcome<ForecastGpu> gpu_in_slot(Records& records, std::uint64_t slot) {
   DAYMARK_TRY(const std::vector<ChipRecord> found, records.chips_page({slot, 1}));
-  if (found.empty()) return ForecastGpu{slot, {}};
+  if (found.empty()) return ForecastGpu{slot, {}, {}};
   DAYMARK_TRY(const std::vector<StoredOrder> own, records.stream_after({found.front().chip, 0}));
   const bool is_enrolled_here =
       !own.empty() && own.front().kind == order::OrderKind::enrol && own.front().publication;
-  return ForecastGpu{slot, is_enrolled_here ? own.front().publication->logged_at : UnixMillis{}};
+  return ForecastGpu{
+      slot, is_enrolled_here ? own.front().publication->logged_at : UnixMillis{}, {}};
 }
 
 History history_of(const FleetHistory& fleet, const ForecastGpu& gpu, UnixMillis end) {
@@ -147,7 +155,7 @@ History history_of(const FleetHistory& fleet, const ForecastGpu& gpu, UnixMillis
     Event& event = out.events.emplace_back(fleet.orders[i].event);
     event.received = std::max(event.received, gpu.enrolled_at);
   }
-  add_leaves(out, fleet, gpu.slot, end);
+  add_leaves(out, fleet, gpu, end);
   std::ranges::stable_sort(out.events, {}, &Event::received);
   return out;
 }
@@ -209,42 +217,15 @@ Outcome<FleetHistory> with_order(FleetHistory fleet, const Sources& sources,
   if (order.order.kind == order::OrderKind::license) {
     DAYMARK_TRY(BatchSummary summary, sources.batches.read(order.order.batch_root));
     fleet.batches.oldest_first.push_back(
-        {sources.now, std::make_shared<BatchSummary>(std::move(summary))});
+        {sources.now, std::make_shared<BatchSummary>(std::move(summary)), {}});
   }
   DAYMARK_TRY(const auto event, event_of(sources.records, order, sources.now));
   if (event) DAYMARK_CHECK(add_order(fleet, sources.records, *event));
   return fleet;
 }
 
-Outcome<bool> is_ever_in_force(Records& records, const FleetHistory& fleet,
-                               const order::Order& order) {
-  const UnixMillis end = horizon_of(fleet);
-  const auto holds_for = [&](const ForecastGpu& gpu) {
-    return takes_effect(history_of(fleet, gpu, end), number_of(order.hash), fleet.now, end);
-  };
-  // An order for the fleet also applies to a GPU that is enrolled from now on.
-  if (fleet.orders.back().chips.empty()) return holds_for({UINT64_MAX, fleet.now});
-  std::size_t enrolled = 0;
-  for (const auto& [slot, orders] : fleet.named) {
-    if (!orders.contains(fleet.orders.size() - 1)) continue;
-    DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(records, slot));
-    if (holds_for(gpu)) return true;
-    ++enrolled;
-  }
-  // Another authority may hold the GPUs that this one does not know.
-  return enrolled < fleet.orders.back().chips.size();
-}
-
-}  // namespace
-
-bool has_consequences(order::OrderKind kind) {
-  using enum order::OrderKind;
-  return kind != enrol && kind != firmware && kind != transfer;
-}
-
-Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& order) {
-  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources));
-  DAYMARK_TRY(const FleetHistory after, with_order(before, sources, order));
+Outcome<Forecast> differences(const Sources& sources, const FleetHistory& before,
+                              const FleetHistory& after) {
   DAYMARK_TRY(const std::uint64_t gpu_count, sources.records.chip_count());
   const UnixMillis end = horizon_of(after);
   std::map<entitlement::Change, FleetChange> changes;
@@ -267,10 +248,60 @@ Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& orde
   return out;
 }
 
+Outcome<bool> is_ever_in_force(Records& records, const FleetHistory& fleet,
+                               const order::Order& order) {
+  const UnixMillis end = horizon_of(fleet);
+  const auto holds_for = [&](const ForecastGpu& gpu) {
+    return takes_effect(history_of(fleet, gpu, end), number_of(order.hash), fleet.now, end);
+  };
+  // An order for the fleet also applies to a GPU that is enrolled from now on.
+  if (fleet.orders.back().chips.empty()) return holds_for({UINT64_MAX, fleet.now, {}});
+  std::size_t enrolled = 0;
+  for (const auto& [slot, orders] : fleet.named) {
+    if (!orders.contains(fleet.orders.size() - 1)) continue;
+    DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(records, slot));
+    if (holds_for(gpu)) return true;
+    ++enrolled;
+  }
+  // Another authority may hold the GPUs that this one does not know.
+  return enrolled < fleet.orders.back().chips.size();
+}
+
+}  // namespace
+
+bool has_consequences(order::OrderKind kind) {
+  using enum order::OrderKind;
+  return kind != enrol && kind != firmware && kind != transfer;
+}
+
+Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& order) {
+  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources));
+  DAYMARK_TRY(const FleetHistory after, with_order(before, sources, order));
+  return differences(sources, before, after);
+}
+
+Outcome<Forecast> consequences_of(const Sources& sources, const order::Finding& finding) {
+  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources));
+  if (!finding.decision.denies) return Forecast{};
+  const entitlement::Finding denial{number_of(finding.hash)};
+  OrderEvent event{{denial, sources.now, sources.now, finding.decision.decided, {}}, {}};
+  if (finding.notice.chip) event.chips = {*finding.notice.chip};
+  FleetHistory after = before;
+  DAYMARK_CHECK(add_order(after, sources.records, event));
+  return differences(sources, before, after);
+}
+
 Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
   DAYMARK_TRY(const FleetHistory fleet, read_orders_and_batches(sources));
   const UnixMillis end = horizon_of(fleet);
-  DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(sources.records, chip.slot));
+  DAYMARK_TRY(ForecastGpu gpu, gpu_in_slot(sources.records, chip.slot));
+  // Every batch has a leaf for the GPU, but it takes only one for each of its requests.
+  std::optional<Digest> last_request;
+  for (const LoggedBatch& batch : fleet.batches.oldest_first) {
+    DAYMARK_TRY(const auto request, sources.batches.answered_request(batch.place, chip.slot));
+    if (request && request == last_request) gpu.untaken.insert(&batch);
+    last_request = request;
+  }
   Forecast out{{}, fleet.batches.is_complete};
   for (const entitlement::Change& change :
        changes_over_time(history_of(fleet, gpu, end), sources.now, end)) {
@@ -280,7 +311,10 @@ Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
 }
 
 Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order) {
-  if (order.order.is_confirmation()) return {};
+  DAYMARK_TRY(const std::string reason,
+              wrong_reference(sources.records, sources.charters, order, sources.now));
+  if (!reason.empty()) return refuse(errc::authority_order_ineffective, "order", reason);
+  if (order.order.is_confirmation() || order.order.kind == order::OrderKind::amend) return {};
   DAYMARK_TRY(FleetHistory logged, read_orders(sources));
   DAYMARK_TRY(FleetHistory fleet, with_order(std::move(logged), sources, order));
   DAYMARK_TRY(const bool is_effective, is_ever_in_force(sources.records, fleet, order.order));

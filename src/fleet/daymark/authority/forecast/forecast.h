@@ -11,6 +11,7 @@
 #include "daymark/authority/forecast/recent_batches.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/entitlement/changes.h"
+#include "daymark/order/finding.h"
 
 namespace daymark::authority::forecast {
 
@@ -40,11 +41,16 @@ struct Forecast {
 /// the archive.
 [[nodiscard]] Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& order);
 
+/// What changes if the finding is logged now, under the third edition. Errors: as above.
+[[nodiscard]] Outcome<Forecast> consequences_of(const Sources& sources,
+                                                const order::Finding& finding);
+
 /// What will change for one GPU if no further order is signed. Errors: as above.
 [[nodiscard]] Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip);
 
 /// Checks that a suspension or policy that is logged now would be in force for some GPU at some
-/// time. Errors: errc::authority_order_ineffective with the reason; as above.
+/// time, and that a confirmation or an amendment has no wrong reference. Errors:
+/// errc::authority_order_ineffective with the reason; as above.
 [[nodiscard]] Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order);
 
 }  // namespace daymark::authority::forecast

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "daymark/authority/denial_index.h"
+#include "daymark/authority/forecast/references.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority::forecast {
@@ -11,18 +12,6 @@ namespace {
 
 namespace model = entitlement;
 using Content = decltype(model::Event::what);
-
-/// The number of the suspension that an appeal is against, or 0 if the appeal is unknown.
-Outcome<std::uint64_t> appealed_suspension(Records& records, ByteView appeal) {
-  DAYMARK_TRY(const std::vector<StoredOrder> orders, records.binding_orders());
-  for (const StoredOrder& stored : orders) {
-    if (stored.kind != order::OrderKind::suspend) continue;
-    DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(stored.hash));
-    const auto is_named = [&](const StoredAppeal& one) { return equal(one.hash, appeal); };
-    if (std::ranges::any_of(appeals, is_named)) return number_of(stored.hash);
-  }
-  return 0;
-}
 
 Outcome<Content> scoped_content(Records& records, const ParsedFile& parsed,
                                 std::vector<ChipId>& chips) {
@@ -34,8 +23,10 @@ Outcome<Content> scoped_content(Records& records, const ParsedFile& parsed,
   if (order.is_restoration()) return model::Restoration{};
   if (order.kind == order::OrderKind::resume) return model::Resume{scope};
   if (!order.is_confirmation()) return model::Suspension{number_of(order.hash), scope, order.until};
-  DAYMARK_TRY(const std::uint64_t suspension, appealed_suspension(records, content.appeal));
-  return model::Confirmation{suspension};
+  DAYMARK_TRY(const auto appealed, find_appealed(records, content.appeal));
+  // An earlier version accepted a confirmation with another scope than its suspension's.
+  const bool counts = appealed && appealed->suspension->order.stream() == order.stream();
+  return model::Confirmation{counts ? number_of(appealed->suspension->order.hash) : 0};
 }
 
 Outcome<Content> policy_content(const ParsedFile& parsed) {
@@ -69,6 +60,18 @@ Outcome<void> add_findings(Records& records, const CharterChain& charters,
   return {};
 }
 
+/// A GPU learns of an appeal no sooner than of its suspension.
+Outcome<void> add_appeals(Records& records, const Digest& hash, const OrderEvent& suspension,
+                          std::vector<OrderEvent>& out) {
+  DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(hash));
+  for (const StoredAppeal& appeal : appeals) {
+    const UnixMillis received = std::max(appeal.logged_at, suspension.event.received);
+    out.push_back(
+        {{model::Appeal{number_of(hash)}, received, appeal.logged_at, {}, {}}, suspension.chips});
+  }
+  return {};
+}
+
 /// What enrolments carried from earlier chip IDs, as if it had been logged in time for its start.
 Outcome<void> add_carried(Records& records, const CharterChain& charters,
                           std::vector<OrderEvent>& out) {
@@ -82,9 +85,11 @@ Outcome<void> add_carried(Records& records, const CharterChain& charters,
       const UnixMillis logged = one.from + -notice;
       Content content = model::Finding{number_of(one.hash)};
       if (one.is_suspension())
-        content = model::Suspension{number_of(one.hash), model::Scope::gpu, one.end()};
+        content = model::Suspension{number_of(one.hash), model::Scope::gpu, one.until};
       out.push_back({{content, document.received, logged, std::min(logged, one.issued), one.from},
                      {document.chip}});
+      const bool is_confirmed = one.appeal_deadline == one.until;
+      if (!is_confirmed) DAYMARK_CHECK(add_appeals(records, one.hash, OrderEvent(out.back()), out));
     }
   }
   return {};
@@ -122,8 +127,11 @@ Outcome<std::optional<OrderEvent>> event_of(Records& records, const ParsedFile& 
   if (order.kind == order::OrderKind::amend) {
     DAYMARK_TRY(const auto next, about(order::parse_charter(parsed.file.content), "order"));
     model::Amendment amendment{rules_of(next), {}};
-    for (std::size_t at = 0; at < next.ends.size(); at += sizeof(Digest))
-      amendment.ends.insert(number_of(next.ends.subspan(at)));
+    for (std::size_t at = 0; at < next.ends.size(); at += sizeof(Digest)) {
+      const ByteView hash = next.ends.subspan(at, sizeof(Digest));
+      DAYMARK_TRY(const bool is_known, is_known_restriction(records, hash));
+      if (is_known) amendment.ends.insert(number_of(hash));
+    }
     out.event.what = std::move(amendment);
   } else if (order.kind == order::OrderKind::policy) {
     DAYMARK_TRY(out.event.what, policy_content(parsed));
@@ -149,11 +157,7 @@ Outcome<std::vector<OrderEvent>> logged_events(Records& records, const CharterCh
     DAYMARK_TRY(const auto event, event_of(records, **parsed, logged_at));
     if (!event) continue;
     out.push_back(*event);
-    DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(stored.hash));
-    for (const StoredAppeal& appeal : appeals) {
-      const model::Appeal content{number_of(stored.hash)};
-      out.push_back({{content, appeal.logged_at, appeal.logged_at, {}, {}}, event->chips});
-    }
+    DAYMARK_CHECK(add_appeals(records, stored.hash, *event, out));
   }
   DAYMARK_CHECK(add_findings(records, charters, out));
   DAYMARK_CHECK(add_carried(records, charters, out));

@@ -36,6 +36,16 @@ Millis span_that_matters(const entitlement::Rules& rules, bool is_denied) {
 
 }  // namespace
 
+Outcome<std::optional<Digest>> BatchSummaries::answered_request(const BatchPlace& batch,
+                                                                std::uint64_t slot) const {
+  DAYMARK_TRY(const auto facts, archive_.find(batch.root));
+  if (!facts || facts->leaves != facts->slots || slot >= facts->leaves) return std::nullopt;
+  DAYMARK_TRY(const ArchivedLeaf archived, archive_.leaf(batch.root, {slot}));
+  const auto leaf = std::make_unique<order::Leaf>();
+  DAYMARK_CHECK(about(order::parse_leaf_into(archived.leaf, *leaf), "leaf"));
+  return leaf->request == Digest{} ? std::nullopt : std::optional(leaf->request);
+}
+
 Outcome<BatchSummary> BatchSummaries::read(const Digest& root) const {
   DAYMARK_TRY(auto stored, load_summary(records_, root));
   if (stored) return *std::move(stored);
@@ -73,7 +83,8 @@ Outcome<std::optional<LoggedBatch>> BatchSummaries::find(const IssuedBatch& batc
     DAYMARK_TRY(summary, read_leaves(batch.place.root));
   }
   return known_[batch.place.number] = {stored->publication->logged_at,
-                                       std::make_shared<BatchSummary>(*std::move(summary))};
+                                       std::make_shared<BatchSummary>(*std::move(summary)),
+                                       batch.place};
 }
 
 Outcome<RecentBatches> BatchSummaries::recent(const entitlement::Rules& rules) {

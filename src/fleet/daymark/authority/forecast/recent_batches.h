@@ -14,6 +14,7 @@ namespace daymark::authority::forecast {
 struct LoggedBatch {
   UnixMillis logged_at;
   std::shared_ptr<const BatchSummary> summary;
+  BatchPlace place;
 };
 
 struct RecentBatches {
@@ -34,6 +35,11 @@ class BatchSummaries {
   /// The batches that decide what GPUs may do from now on under these rules. Errors: those of the
   /// records and the archive.
   [[nodiscard]] Outcome<RecentBatches> recent(const entitlement::Rules& rules);
+
+  /// The renewal request that the slot's leaf answers, or nothing if the archive can't tell.
+  /// Errors: as above.
+  [[nodiscard]] Outcome<std::optional<Digest>> answered_request(const BatchPlace& batch,
+                                                                std::uint64_t slot) const;
 
   /// Reads a batch that need not be logged. Errors: errc::authority_batch_unknown; as above.
   [[nodiscard]] Outcome<BatchSummary> read(const Digest& root) const;

@@ -73,7 +73,8 @@ Outcome<ForecastJson> forecast_json(Authority& authority, const Forecast& foreca
 
 bool can_be_ineffective(const ParsedFile& parsed) {
   const order::OrderKind kind = parsed.order.kind;
-  return kind == order::OrderKind::suspend || kind == order::OrderKind::policy;
+  return kind == order::OrderKind::suspend || kind == order::OrderKind::policy ||
+         kind == order::OrderKind::amend;
 }
 
 /// Why a valid order would be refused although it had its quorum, or null.
@@ -89,9 +90,25 @@ Outcome<ForecastJson> reason_to_refuse(Authority& authority, const ParsedFile& p
   return std::unexpected(checked.error());
 }
 
+/// Before the third edition a finding does nothing until a batch cites it, so it has no forecast.
+Outcome<net::HttpResponse> finding_response(Authority& authority, const order::FindingFile& file) {
+  DAYMARK_TRY(const order::Finding finding, about(order::read_finding(file), "finding"));
+  DAYMARK_TRY(const auto stored, authority.records().finding(finding.hash));
+  Forecast forecast{{}, authority.orders().is_third_edition()};
+  if (!stored && forecast.is_complete) {
+    DAYMARK_TRY(forecast, consequences_of(sources_of(authority), finding));
+  }
+  DAYMARK_TRY(ForecastJson out, forecast_json(authority, forecast));
+  out["ineffective"] = nullptr;
+  out["submitted"] = stored.has_value();
+  return net::json_response(200, out.dump());
+}
+
 }  // namespace
 
 Outcome<net::HttpResponse> post_consequences(Authority& authority, const RouteCall& call) {
+  if (const auto finding = order::parse_finding_file(bytes_of(call.request->body)))
+    return finding_response(authority, *finding);
   const Sources sources = sources_of(authority);
   DAYMARK_TRY(const auto parsed, parse_file(bytes_of(call.request->body)));
   DAYMARK_TRY(const auto stored, authority.records().order(parsed->order.hash));
