@@ -56,13 +56,20 @@ json 2 '.error.text | startswith("--answer-within")' "${case[@]}" --rule One. --
 json 0 '.other_cases == []' "${case[@]}" --rule One. --key "$keys/owner.key"
 json 0 '.rule == "Two." and (.other_cases | length == 1)' "${case[@]}" --rule Two. --key "$keys/regulator.key"
 json 3 '.error.text | contains("already has an open case")' "${case[@]}" --rule Three. --key "$keys/owner.key"
+id=$(dm chip deny --json | jq -r '.items[-1].case')
+succeeds dm chip deny gpu2 --case "$id" --answer No. --key "$keys/owner.key"
+answering n daymark --clock-file "$work/clock" chip deny gpu2 --case "$id" --key "$keys/maker.key"
+check "a signer is told of the stop, and asked" grep -zq 'a denial stops hub/gpu2. This lasts until.*Sign? ' "$work/terminal"
+json 0 '.finding == null' chip deny gpu2
 json 0 '.restored' chip restore gpu2
 json 0 '.items == []' chip deny
 
 # A reinstalled host keeps its GPUs' restrictions, and the policy from before the amendment.
-propose suspend --chip node/gpu0 --for 10d
+propose suspend --chip node/gpu0 --for 14d
+suspension=$(dm chip show node/gpu0 --json | jq -r '.orders | map(select(.kind == "suspend"))[-1].hash')
 deny node/gpu1
 advance_clock 4d --step 1d
+appeal=$(dm order appeal "$suspension" --key "$keys/owner.key" --text No. --json | jq -r .hash)
 succeeds on_node dm uninstall --yes --discard-data
 join_node
 json 0 '[.chips[].warning] | any(contains("starts with suspension")) and any(contains("starts with the denial")) and
@@ -71,11 +78,31 @@ advance_clock 1h
 on_node json 0 '[.chips[].state] == ["suspended", "lapsed"] and .problems == []' status
 succeeds on_node dm bundle make --chip gpu0 --out "$work/gpu0.bundle"
 
+# A confirmation must name the suspended GPU, and then does what its signers are told.
+confirm=(order draft suspend --confirms "$appeal" --reason upheld --propose)
+json 3 '.error.text | contains("name the GPUs of the suspension")' "${confirm[@]}"
+json 3 '.error.text | contains("is not for the GPU")' "${confirm[@]}" --chip gpu2
+json 0 '.order.consequences.changes | any(.after == "suspended")' "${confirm[@]}" --chip "$(on_node dm status --json | jq -r '.chips[0].chip')"
+promised=$(jq -r '[.order.consequences.changes[] | select(.after == "suspended")][-1].until' "$work/answer")
+advance_clock 1h
+on_node json 0 ".suspended_until == \"$promised\"" status --chip gpu0
+
 # An amendment ends what it names. The new GPUs get their licences.
-suspension=$(on_node dm why gpu0 --json | jq -r '.orders[0].hash')
+json 3 '.error.text | contains("which is no suspension")' charter amend "$work/next" --end-restriction "${suspension:0:56}00000000" --submit
 json 0 '.consequences.changes | any(.before == "suspended")' charter amend "$work/next" --end-restriction "$suspension" --submit
 advance_clock 4d --step 1d
 on_node json 0 '[.chips[].state] == ["licensed", "lapsed"]' status
 check "the policy was carried" grep -q gov_program <(on_node dm gate run --chip gpu0 --gpus 1 -- /bin/sleep 0 2>&1)
 succeeds on_node dm gate run --chip gpu0 --gpus 1 --programs "$work/programs" -- /bin/true
+
+# A lower allowance counts down like any stricter term, and `why` has the governor's dates.
+edit_terms() { jq "$1" "$DAYMARK_HOME/terms.json" >"$work/terms" && mv "$work/terms" "$DAYMARK_HOME/terms.json"; } # FILTER
+edit_terms '.allowance_teraops = 1000000'
+advance_clock 12h --step 6h
+json 0 '.queued.allowance_teraops == "1000000" and (.queued.not_before[:16] as $start |
+  .future.changes | any(.what == "allowance_cap_teraops" and .from[:16] == $start))' why gpu2
+edit_terms '.cluster_max = 2'
+advance_clock 1h
+advance_clock 12h --step 6h
+json 0 '.queued.not_before[:16] as $start | .future.changes | any(.what == "cluster_max" and .from[:16] == $start)' why gpu2
 finish

@@ -85,8 +85,9 @@ std::vector<std::string> restore_advice(const authority::RestoreReport& report) 
   std::vector<std::string> out{
       "Credentials are as they were at the backup. List them with `daymark authority grants`, "
       "revoke again those revoked since, and grant again those granted since.",
-      "Proposals, join requests, denials, receipts and verdicts from after the backup are lost. "
-      "Repeat the proposals and any `daymark chip deny` or `daymark chip restore`."};
+      "Proposals, join requests, undecided denial cases, receipts and verdicts from after the "
+      "backup are lost. Repeat the proposals and the cases. Before edition 3 of the charter, also "
+      "repeat any `daymark chip deny` or `daymark chip restore`."};
   if (!report.new_chips.empty()) {
     out.push_back(fmt::format(
         "GPUs enrolled since the backup: {}. If a host joined since, its GPUs get no licence until "

@@ -1,6 +1,7 @@
 // daymark chip deny|restore: denies one GPU its licence on the grounds of a finding, and ends that.
 #include "chip/subcommands.h"
 #include "common/arguments.h"
+#include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
@@ -138,7 +139,7 @@ Outcome<std::string> other_cases_text(const client::CaseView& shown, PartyConnec
 }
 
 Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& party,
-                                const Session& session) {
+                                const Session& session, const OrderSummary& consequences = {}) {
   const ChipId& chip = one.stored.chip;
   DAYMARK_TRY(const auto entry, client::find_chip(party.client(), to_hex(chip.view())));
   DAYMARK_TRY(const bool is_in_batch, client::has_denial_leaf(party.client(), chip));
@@ -156,6 +157,7 @@ Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& pa
                              {"needed", one.needed},
                              {"in_batch", is_in_batch},
                              {"next", nlohmann::ordered_json::array()}};
+  if (!consequences.json.is_null()) out["consequences"] = consequences.json;
   if (one.answer) out["answer"] = *one.answer;
   if (one.finding) {
     out["finding"] = to_hex(one.finding->hash);
@@ -166,7 +168,7 @@ Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& pa
     out["from"] = to_rfc3339(period->from);
     out["until"] = to_rfc3339(period->until);
   }
-  std::string text = case_text(one, client::describe_chip(entry));
+  std::string text = case_text(one, client::describe_chip(entry)) + consequences.text;
   for (const CaseStep& step : next_case_steps(one, entry.details, is_in_batch, party)) {
     out["next"].push_back(step.command);
     text += fmt::format("{}\n  {}\n", step.text, step.command);
@@ -201,13 +203,24 @@ Outcome<Exit> deny_chip(const DenyOptions& options, const Session& session) {
   const authority::AuthorityClient& server = party->client();
   if (options.chip.empty()) return list_denial_cases(server, session);
   DAYMARK_TRY(const ChipId chip, resolve_chip(options.chip, server));
-  DAYMARK_TRY(const client::DenialRequest request, denial_request(options, chip));
+  DAYMARK_TRY(client::DenialRequest request, denial_request(options, chip));
   if (request.rule.empty() && request.answer.empty() && !request.id) {
     DAYMARK_TRY(const auto open, client::fetch_case(server, chip, party->charter()));
     if (open) return print_denial_case(*open, *party, session);
   }
+  OrderSummary consequences;
+  request.review = [&](const client::CaseView& one,
+                       const order::FindingFile& file) -> Outcome<void> {
+    consequences = consequences_of_finding(server, file, party->charter(), session.language());
+    // A case that this command opens is built from its arguments. The result has the same facts.
+    if (!request.id || !session.at_terminal()) return {};
+    DAYMARK_TRY(const auto entry, client::find_chip(server, to_hex(chip.view())));
+    session.show(case_text(one, client::describe_chip(entry)) +
+                 std::exchange(consequences.text, {}));
+    return party->confirm();
+  };
   DAYMARK_TRY(const client::CaseView open, client::advance_case(server, request, party->signing()));
-  return print_denial_case(open, *party, session);
+  return print_denial_case(open, *party, session, consequences);
 }
 
 /// PROTOCOL §14.5: only the quorum of a resume ends a denial early.
@@ -313,6 +326,7 @@ void add_chip_deny(CLI::App& family, Session& session) {
           "charter's appeal period if that is longer)")
       ->needs(chip);
   add_case_key_option(*command, options->keys);
+  session.add_yes_option(*command);
   add_authority_options(*command, options->authority);
   command->footer(
       "Example: daymark chip deny node7/gpu0 --rule 'The GPU left its site.' --evidence "

@@ -16,6 +16,10 @@ struct ForecastWording {
   const Phrase& unknown;
 };
 
+constexpr ForecastWording order_wording{common_phrase::consequences_heading,
+                                        common_phrase::consequences_none,
+                                        common_phrase::consequences_unknown};
+
 Outcome<nlohmann::json> parse_forecast(const Outcome<std::string>& body) {
   if (!body) return std::unexpected(body.error());
   DAYMARK_TRY(nlohmann::json out, about(internal::parse_json(*body), "forecast"));
@@ -30,9 +34,8 @@ Outcome<nlohmann::json> parse_forecast(const Outcome<std::string>& body) {
   return out;
 }
 
-OrderSummary forecast_summary(const Outcome<std::string>& body, const ForecastWording& wording,
+OrderSummary forecast_summary(Outcome<nlohmann::json> forecast, const ForecastWording& wording,
                               Language language) {
-  Outcome<nlohmann::json> forecast = parse_forecast(body);
   if (!forecast) {
     return {
         {{"changes", nlohmann::ordered_json::array()},
@@ -64,6 +67,10 @@ OrderSummary forecast_summary(const Outcome<std::string>& body, const ForecastWo
 
 }  // namespace
 
+Outcome<authority::AuthorityClient> no_authority(Language language) {
+  return refuse(errc::usage_wrong, {}, common_phrase::consequences_offline.format(language));
+}
+
 OrderSummary consequences_of_order(const Outcome<authority::AuthorityClient>& server,
                                    const order::OrderFile& file, Language language) {
   const Result<order::Order> parsed = order::parse_order(file.payload);
@@ -71,10 +78,21 @@ OrderSummary consequences_of_order(const Outcome<authority::AuthorityClient>& se
   const Outcome<std::string> body =
       server ? server->post("/consequences", order::print_order_file(file), "application/cbor")
              : std::unexpected(server.error());
-  return forecast_summary(body,
-                          {common_phrase::consequences_heading, common_phrase::consequences_none,
-                           common_phrase::consequences_unknown},
-                          language);
+  OrderSummary out = forecast_summary(parse_forecast(body), order_wording, language);
+  if (parsed->kind == order::OrderKind::license && !out.json["changes"].empty())
+    out.text += common_phrase::terms_start_later.format(language) + '\n';
+  return out;
+}
+
+OrderSummary consequences_of_finding(const Outcome<authority::AuthorityClient>& server,
+                                     const order::FindingFile& file, const order::Charter& charter,
+                                     Language language) {
+  if (charter.edition < order::Edition::third)
+    return {nullptr, common_phrase::denial_by_batch.format(language) + '\n'};
+  const Outcome<std::string> body =
+      server ? server->post("/consequences", order::print_finding_file(file), "application/cbor")
+             : std::unexpected(server.error());
+  return forecast_summary(parse_forecast(body), order_wording, language);
 }
 
 void add_consequences(OrderSummary& summary, const Outcome<authority::AuthorityClient>& server,
@@ -86,11 +104,20 @@ void add_consequences(OrderSummary& summary, const Outcome<authority::AuthorityC
 }
 
 OrderSummary future_of_gpu(const Outcome<authority::AuthorityClient>& server,
-                           const std::string& chip_id, Language language) {
+                           const std::string& chip_id, Language language,
+                           const nlohmann::json& grace_end) {
   const Outcome<std::string> body =
       server ? server->get("/chips/" + chip_id + "/future") : std::unexpected(server.error());
+  Outcome<nlohmann::json> forecast = parse_forecast(body);
+  if (forecast && !grace_end.is_null()) {
+    nlohmann::json& changes = (*forecast)["changes"];
+    const auto is_later = [&](const nlohmann::json& one) {
+      return one.value("from", nlohmann::json()) > grace_end["from"];
+    };
+    changes.insert(std::find_if(changes.begin(), changes.end(), is_later), grace_end);
+  }
   return forecast_summary(
-      body,
+      std::move(forecast),
       {common_phrase::future_heading, common_phrase::future_none, common_phrase::future_unknown},
       language);
 }

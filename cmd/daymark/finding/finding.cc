@@ -4,7 +4,9 @@
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
+#include "common/forecast_text.h"
 #include "common/home.h"
+#include "common/phrases.h"
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -152,6 +154,15 @@ Outcome<Exit> sign_one(const FindingOptions& options, const Session& session) {
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   DAYMARK_TRY(order::FindingFile file, decided_in(options, charter, *session.clock()));
   DAYMARK_TRY(const order::Finding finding, about(order::read_finding(file), options.file));
+  OrderSummary consequences;
+  if (finding.decision.denies) {
+    const Outcome<authority::AuthorityClient> server = options.charter.file.empty()
+                                                           ? client_of(options.charter.authority)
+                                                           : no_authority(session.language());
+    consequences = consequences_of_finding(server, file, charter, session.language());
+  }
+  session.show(finding_text(finding) + consequences.text);
+  DAYMARK_CHECK(session.confirm(common_phrase::sign_question.format(session.language())));
   Signers signers;
   for (const std::string& name : options.keys) {
     DAYMARK_TRY(const auto key, signers.open(name));
@@ -160,9 +171,9 @@ Outcome<Exit> sign_one(const FindingOptions& options, const Session& session) {
   DAYMARK_CHECK(write_file(options.file, order::print_finding_file(file)));
   session.print({{"file", options.file},
                  {"finding", to_hex(finding.hash)},
-                 {"signatures", file.signatures.size()}},
-                finding_text(finding) +
-                    fmt::format("{}: {} signatures", options.file, file.signatures.size()));
+                 {"signatures", file.signatures.size()},
+                 {"consequences", consequences.json}},
+                fmt::format("{}: {} signatures", options.file, file.signatures.size()));
   return Exit::success;
 }
 
@@ -249,6 +260,7 @@ void add_finding_sign(CLI::App& family, Session& session) {
   command->add_option("--appeal-within", options->appeal_within, "How long the owner has to appeal")
       ->capture_default_str();
   options->charter.add_to(*command);
+  session.add_yes_option(*command);
   command->footer("Example: daymark finding sign n.finding --key maker.key --charter c.charter");
   session.on_run(*command, [options, &session] { return sign_one(*options, session); });
 }

@@ -29,6 +29,7 @@
 #include "daymark/order/leaf.h"
 #include "daymark/order/order_file.h"
 #include "daymark/order/reviewed_signing.h"
+#include "daymark/order/signer_sets.h"
 
 namespace daymark::cli {
 
@@ -182,11 +183,6 @@ Outcome<OrderSummary> summarise_file(const order::OrderFile& file, const order::
   return out;
 }
 
-std::unexpected<Failure> offline(const Session& session) {
-  return refuse(errc::usage_wrong, {},
-                common_phrase::consequences_offline.format(session.language()));
-}
-
 /// Returns the lines that add_review has for the signer. Only a licence batch needs the authority;
 /// anything else can be signed offline.
 Outcome<OrderSummary> review_for_signing(const order::OrderFile& file,
@@ -196,7 +192,7 @@ Outcome<OrderSummary> review_for_signing(const order::OrderFile& file,
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.file));
   const bool is_batch = parsed.kind == order::OrderKind::license && !options.without_leaves;
   if (!is_batch && !options.charter.empty()) {
-    add_consequences(out, offline(session), file, session.language());
+    add_consequences(out, no_authority(session.language()), file, session.language());
     return out;
   }
   DAYMARK_TRY(authority::AuthorityClient server, client_of(options.authority));
@@ -229,10 +225,11 @@ Outcome<Exit> sign(const SignOptions& options, const Session& session) {
   DAYMARK_CHECK(write_file(options.file, order::print_order_file(file)));
   DAYMARK_TRY(OrderSummary summary, summarise_file(file, charter, options.file, session));
   summary.json.update(review.json);
+  DAYMARK_TRY(const auto signed_by, about(order::verify_signatures(file, charter), options.file));
   session.print(
       {{"file", options.file}, {"signatures", file.signatures.size()}, {"order", summary.json}},
-      fmt::format("{}: {} signature{}", options.file, file.signatures.size(),
-                  file.signatures.size() == 1 ? "" : "s"));
+      fmt::format("Now signed by {}\n{}: {} signature{}", order::names_of(charter, signed_by),
+                  options.file, file.signatures.size(), file.signatures.size() == 1 ? "" : "s"));
   return Exit::success;
 }
 
@@ -363,7 +360,7 @@ Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
     const Outcome<void> reviewed = add_review(summary, file, charter, server, session.language());
     if (!reviewed) session.log(describe(reviewed.error(), session.language()));
   } else {
-    add_consequences(summary, offline(session), file, session.language());
+    add_consequences(summary, no_authority(session.language()), file, session.language());
   }
   session.print(summary.json, summary.text);
   return Exit::success;

@@ -82,7 +82,8 @@ GpuView fleet_gpu_view(const nlohmann::json& record, UnixMillis now, Language la
   if (is_outdated) state = "released";
   if (state.empty()) state = "no report";
   const nlohmann::json denial = is_released ? nlohmann::json() : denial_of(record);
-  const Restrictions restrictions{state, record_text(suspension, "until"), denial.is_object(), id};
+  const Restrictions restrictions{state, record_text(suspension, "until"), denial.is_object(), id,
+                                  record_text(attestation, "reason")};
 
   GpuView out;
   out.document = {{"chip", id},

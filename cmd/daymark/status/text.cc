@@ -157,6 +157,8 @@ std::string gpu_status_text(const health::GpuFacts& gpu, Language language) {
   } else if (status.reason != Errc{}) {
     out += status_phrase::reason_line.format(language, sentence(status.reason, language));
   }
+  if (status.standing == governor::Standing::grace && status.grace_left.value == 0)
+    out += status_phrase::stop_waived_line.format(language);
   const std::vector<node::UpcomingEvent> events = node::upcoming_events(status);
   for (const node::UpcomingEvent& event : events) {
     out += status_phrase::next_line.format(language,
@@ -200,6 +202,10 @@ std::vector<std::string> remedies_of(const Restrictions& gpu, Language language)
   }
   if (gpu.is_denied && gpu.state != "released") {
     out.push_back(status_phrase::remedy_denied.format(language, gpu.chip));
+  } else if (gpu.reason == "gov_allowance") {
+    out.push_back(status_phrase::remedy_allowance.format(language));
+  } else if (gpu.reason == "gov_fence_outside") {
+    out.push_back(status_phrase::remedy_geofence.format(language));
   } else if (gpu.state == "lapsed") {
     out.push_back(status_phrase::remedy_lapsed.format(language));
   } else if (gpu.state == "grace") {

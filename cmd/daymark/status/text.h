@@ -42,7 +42,8 @@ struct Restrictions {
   std::string_view state;
   std::string suspended_until;
   bool is_denied = false;
-  std::string chip;  ///< The chip ID, for commands that the user can run.
+  std::string chip;    ///< The chip ID, for commands that the user can run.
+  std::string reason;  ///< The name of the governor's reason, such as "gov_allowance".
 };
 
 /// The ways in which the restrictions can end, one sentence each.

@@ -14,6 +14,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/governor/errors.h"
 #include "daymark/node/gpu_status.h"
 #include "daymark/node/health/order_lookup.h"
 
@@ -29,12 +30,41 @@ struct WhyOptions {
   AuthorityAccess authority;
 };
 
+/// The step at the end of the GPU's grace period, or null. The authority's forecast lacks it,
+/// because it assumes that the GPU meets its terms.
+nlohmann::json grace_end_of(const governor::Status& status,
+                            const Outcome<authority::AuthorityClient>& server, UnixMillis now) {
+  if (status.standing != governor::Standing::grace || status.grace_left.value == 0 || !server)
+    return {};
+  const Outcome<std::vector<Byte>> encoded = server->charter();
+  if (!encoded) return {};
+  const Result<order::Charter> charter = order::parse_charter(*encoded);
+  if (!charter) return {};
+  // PROTOCOL §4.2 and §12.4
+  const bool is_waived = charter->silence.action == order::OnSilence::observe &&
+                         status.reason != errc::gov_allowance && status.denied == 0;
+  const char* const waived = charter->edition < order::Edition::third ? "unrestricted" : "limited";
+  const std::string date = to_rfc3339({(now + status.grace_left).value / 1000 * 1000});
+  const Phrase& text =
+      is_waived ? status_phrase::grace_ends_without_stop : status_phrase::grace_ends_with_stop;
+  return {{"from", date},
+          {"until", nullptr},
+          {"what", "work"},
+          {"before", "limited"},
+          {"after", is_waived ? waived : "lapsed"},
+          {"gpu_count", 1},
+          {"gpus", nlohmann::json::array()},
+          {"text",
+           {text.format(Language::english, date), text.format(Language::simplified_chinese, date),
+            text.format(Language::traditional_chinese, date)}}};
+}
+
 /// Appends the GPU's dated steps, unless no charter applies to it.
 void add_future(GpuView& view, const Outcome<authority::AuthorityClient>& server,
-                const std::string& id, Language language) {
+                const std::string& id, Language language, const nlohmann::json& grace_end = {}) {
   const Json& state = view.document["state"];
   if (state == "unprovisioned" || state == "released") return;
-  const OrderSummary future = future_of_gpu(server, id, language);
+  const OrderSummary future = future_of_gpu(server, id, language, grace_end);
   view.document["future"] = future.json;
   view.text += (view.text.ends_with('\n') ? "" : "\n") + future.text;
 }
@@ -77,12 +107,15 @@ Outcome<Exit> explain_own_gpu(const WhyOptions& options, const std::string& sock
   const governor::Status& status = gpu.state->status.status;
   const Restrictions restrictions{agent::name_of(status.standing),
                                   to_rfc3339(status.suspended_until), !gpu.state->denial.empty(),
-                                  id};
+                                  id, std::string(entry_of(status.reason).name)};
   view.document["lifted_by"] = remedies_of(restrictions, Language::english);
   view.text += remedy_lines(restrictions, language);
   // A governor that is named by its socket need not belong to the local installation's fleet.
-  if (options.socket.empty() || !options.authority.url.empty())
-    add_future(view, client_of(options.authority), id, language);
+  if (options.socket.empty() || !options.authority.url.empty()) {
+    const Outcome<authority::AuthorityClient> server = client_of(options.authority);
+    const UnixMillis now = status.clock.fresh ? status.clock.earliest : session.clock()->now();
+    add_future(view, server, id, language, grace_end_of(status, server, now));
+  }
   session.print(view.document, view.text);
   return Exit::success;
 }

@@ -11,9 +11,9 @@ export const consequences = {
     '此預測由管理機構根據其記錄算出，本頁未核實。',
   ],
   'consequences.none': [
-    "The order changes no GPU's state or job limits. Allowances and licence validity are not compared.",
-    '此指令不改变任何加速卡的状态或作业限制。算力额度和许可有效期未作比较。',
-    '此指令不改變任何加速卡的狀態或作業限制。算力額度和許可有效期未作比較。',
+    "The order changes no GPU's state, job limits or allowance.",
+    '此指令不改变任何加速卡的状态、作业限制或算力额度。',
+    '此指令不改變任何加速卡的狀態、作業限制或算力額度。',
   ],
   'consequences.omitted': [
     '{0} later {0:change is|changes are} not listed.',
