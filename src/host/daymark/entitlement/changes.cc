@@ -41,6 +41,24 @@ const Entitlement& entitlement_in(const std::vector<Step>& steps, UnixMillis tim
   return std::prev(std::ranges::upper_bound(steps, time, {}, &Step::from))->entitlement;
 }
 
+void add_differences(Aspect aspect, const std::vector<Step>& old_steps,
+                     const std::vector<Step>& new_steps, const std::set<UnixMillis>& times,
+                     std::vector<Change>& out) {
+  bool is_open = false;  // whether the last change is still going on
+  for (const UnixMillis time : times) {
+    const auto old_value = value_of(aspect, entitlement_in(old_steps, time));
+    const auto new_value = value_of(aspect, entitlement_in(new_steps, time));
+    if (!old_value || !new_value) continue;
+    if (is_open && out.back().before == old_value && out.back().after == new_value) continue;
+    if (is_open) out.back().until = time;
+    is_open = old_value != new_value;
+    if (!is_open) continue;
+    out.push_back({time, aspect, *old_value, *new_value});
+    // A release is one change, whatever else would have happened later.
+    if (entitlement_in(new_steps, time).state == State::released) return;
+  }
+}
+
 }  // namespace
 
 std::vector<Change> changes_over_time(const History& history, UnixMillis from, UnixMillis to) {
@@ -71,21 +89,8 @@ std::vector<Change> changes_between(const History& before, const History& after,
   for (const std::vector<Step>* steps : {&old_steps, &new_steps})
     std::ranges::transform(*steps, std::inserter(times, times.end()), &Step::from);
   std::vector<Change> out;
-  for (const Aspect aspect : all_aspects) {
-    bool is_open = false;  // whether the last change is still going on
-    for (const UnixMillis time : times) {
-      const auto old_value = value_of(aspect, entitlement_in(old_steps, time));
-      const auto new_value = value_of(aspect, entitlement_in(new_steps, time));
-      if (!old_value || !new_value) continue;
-      if (is_open && out.back().before == old_value && out.back().after == new_value) continue;
-      if (is_open) out.back().until = time;
-      is_open = old_value != new_value;
-      if (!is_open) continue;
-      out.push_back({time, aspect, *old_value, *new_value});
-      // A release is one change, whatever else would have happened later.
-      if (entitlement_in(new_steps, time).state == State::released) break;
-    }
-  }
+  for (const Aspect aspect : all_aspects)
+    add_differences(aspect, old_steps, new_steps, times, out);
   std::ranges::sort(out);
   return out;
 }

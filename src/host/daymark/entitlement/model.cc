@@ -210,14 +210,15 @@ class ModelGpu {
   }
 
   void take(const Work& work, const Event& /*event*/) {
-    if (!requires_licence() || entitlement().state == State::observing) return;
+    const State state = entitlement().state;
+    if (!requires_licence() || state == State::observing) return;
     // §14.3: running out of allowance does not postpone a stop for another breach.
-    const bool is_counting_down = is_in_breach() && !lapsed_since_;
+    const bool is_waived = state == State::grace && lapsed_since_ && balance_ > 0;
     const long double overdraft = static_cast<long double>(history_.peak_per_second.value) *
                                   rules_.bounds.grace.value / 1000;  // §12.4
     balance_ = std::max(add_saturating(balance_, -signed_amount(work.used)),
                         -static_cast<std::int64_t>(overdraft));
-    if (balance_ <= 0 && !ran_out_ && !is_counting_down) ran_out_ = now_;
+    if (balance_ <= 0 && (state == State::licensed || is_waived)) ran_out_ = now_;
   }
 
   void take(const EmergencyGrant& grant, const Event& /*event*/) {  // §3.4

@@ -112,6 +112,14 @@ TEST(EntitlementModel, AnOverdraftIsDeductedAndRefillsNoGrace) {
             (States{{0, observing}, {3, licensed}, {4, grace}, {7, lapsed}, {12, observing}}));
 }
 
+TEST(EntitlementModel, RunningOutOfAllowanceDoesNotPostponeTheStopForAGeofence) {
+  Story story(3);
+  story.add(0, Circumstances{.not_inside = {5}});
+  story.license(0, 8).terms[Term::geofence] = 5;
+  story.add(5, Work{{2'000'000}});
+  EXPECT_EQ(states(story, 10), (States{{0, observing}, {3, grace}, {6, lapsed}}));
+}
+
 TEST(EntitlementModel, ABreachLiftsTheOtherTermsOnlyBeforeTheThirdEdition) {
   const auto outside = [](int edition) {
     Story story(edition);
