@@ -19,7 +19,9 @@ mix() { # FLEET_PROGRAM HOST_PROGRAM
   fleet_program=$1 host_program=$2 homes=$(mktemp -d -p "$work")
   echo "authority: $fleet_program, host: $host_program"
   echo 0 >"$homes/clock"
-  succeeds fleet up --detach --enforce --chips simulated:1
+  local edition=() # The hosts of these releases do not know the third edition.
+  [ "$fleet_program" != "$present" ] || edition=(--edition 2)
+  succeeds fleet up --detach --enforce --chips simulated:1 "${edition[@]}"
   succeeds host up --detach --join "$(fleet up token --json 2>/dev/null | jq -r .token)" --chips simulated:2
   eventually "the GPUs are enrolled, and attest" eval 'fleet admit --all; all_attest'
   echo $((2 * 3600000)) >"$homes/next" && mv "$homes/next" "$homes/clock"
