@@ -12,10 +12,9 @@
 #include "daymark/authority/batch_desk.h"
 #include "daymark/authority/forecast/forecast.h"
 
+namespace daymark::authority {
 namespace {
 
-using namespace daymark;
-using namespace daymark::authority;
 using bench::done;
 using bench::require;
 
@@ -118,12 +117,7 @@ class OldFleet {
   ChipIndex index_;
 };
 
-}  // namespace
-
-int main(int argc, char** argv) {
-  const std::uint64_t gpus =
-      argc > 1 ? std::strtoull(argv[1], nullptr, 10) : 100'000;  // NOLINT(cert-err34-c)
-  require(gpus >= 100, "usage: bench_forecast [GPUS], with at least 100");
+void measure_forecasts(std::uint64_t gpus) {
   OldFleet fleet(gpus);
   constexpr double goal = 2;
   fleet.measure({"forecast.batch", "consequences of a batch that lowers a limit", "s", goal},
@@ -133,4 +127,14 @@ int main(int argc, char** argv) {
   const order::Target gpu = fleet.host_at(gpus_per_host).front();
   fleet.measure({"forecast.gpu", "  of a suspension of one GPU", "s", goal},
                 order::print_order_file(fleet.world().suspend_chip(gpu, days(1))));
+}
+
+}  // namespace
+}  // namespace daymark::authority
+
+int main(int argc, char** argv) {  // NOLINT(bugprone-exception-escape)
+  const std::uint64_t gpus =
+      argc > 1 ? std::strtoull(argv[1], nullptr, 10) : 100'000;  // NOLINT(cert-err34-c)
+  daymark::bench::require(gpus >= 100, "usage: bench_forecast [GPUS], with at least 100");
+  daymark::authority::measure_forecasts(gpus);
 }

@@ -325,9 +325,10 @@ void put_denials(Actor& actor, const Clocks& clocks, Words& out) {
     if (!denial.held) continue;
     put_moment(denial.from, clocks, out);
     put_moment(denial.until, clocks, out);
-    for (const Minted* const order : {kept, last < 0 ? nullptr : &actor.mint.at(last)})
+    for (const Minted* const order : {kept, last < 0 ? nullptr : &actor.mint.at(last)}) {
       out.put(order != nullptr && order->restores && denial.decided <= order->issued &&
               order->issued <= denial.until);
+    }
   }
 }
 

@@ -29,7 +29,7 @@ succeeds dm admit --all
 advance_clock 4d --step 1d
 json 0 '.healthy and (.advice | length == 1 and (.[0] | contains("daymark charter upgrade")))' doctor
 
-# The operator's restoration of the second edition stays in effect, and the other denial goes on.
+# The operator's restoration of the second edition stays in effect, and the other denial continues.
 deny gpu1
 deny gpu2
 succeeds dm chip restore gpu2

@@ -177,8 +177,9 @@ Outcome<Exit> print_denial_case(const client::CaseView& one, PartyConnection& pa
   if (party.charter().edition >= order::Edition::third) {
     DAYMARK_TRY(const std::string others, other_cases_text(one, party, out));
     text += others;
-  } else if (!leaf)
+  } else if (!leaf) {
     text += "This GPU has never had a licence. A denial needs a fleet that issues them.\n";
+  }
   session.print(out, text);
   return Exit::success;
 }

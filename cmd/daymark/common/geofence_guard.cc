@@ -47,8 +47,8 @@ Outcome<void> guard_geofences(const authority::AuthorityClient& server, ByteView
   DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
   DAYMARK_TRY(const order::Charter current, about(order::parse_charter(encoded), "charter"));
   DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(next), "new charter"));
-  if (parsed.edition >= order::Edition::third && current.edition < parsed.edition)
-    DAYMARK_CHECK(guard_edition(server, parsed.edition, choice, session));
+  const bool upgrades = std::max(current.edition, order::Edition::second) < parsed.edition;
+  if (upgrades) DAYMARK_CHECK(guard_edition(server, parsed.edition, choice, session));
   const installation::Directory home(choice.home);
   const auto context = installation::read_context(home);
   const bool is_local = context && *context && (*context)->authority == server.url();

@@ -11,7 +11,8 @@ std::string_view fitting_reason(std::string_view text) {
   std::size_t size = std::min(text.size(), order::reason_size_max);
   while (size < text.size() && (static_cast<Byte>(text[size]) & 0xC0U) == 0x80U)
     --size;
-  return {text.data(), size};
+  text.remove_suffix(text.size() - size);
+  return text;
 }
 
 /// For how long from now on `one` is the only denial. All denials are equally long, so no other

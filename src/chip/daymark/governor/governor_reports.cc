@@ -140,9 +140,10 @@ void Governor::fill_announced(Status& out) const {
     add(one.held && !one.is_active() && !one.ended_early,
         {OrderKind::suspend, scope, one.order, one.binds_at, end_of(one)});
   }
-  if (const DenialPeriod* const denial = next_denial(state_, now_.clock))
+  if (const DenialPeriod* const denial = next_denial(state_, now_.clock)) {
     add(true,
         {OrderKind::license, order::Stream::chip, denial->finding, denial->from, denial->until});
+  }
   const Policy& policy = state_.next_policy;
   add(policy.held,
       {OrderKind::policy, order::Stream::fleet, policy.order, policy.binds_at, policy.until});

@@ -23,9 +23,9 @@ inline constexpr Edition newest_edition = Edition::third;
 
 /// A structure that is longer in later editions.
 struct Versions {
-  std::size_t items;               ///< of version 1, the version included
-  std::size_t added;               ///< behind them in version 2
-  Errc otherwise;                  ///< for any other version
+  std::size_t items = 0;           ///< of version 1, the version included
+  std::size_t added = 0;           ///< behind them in version 2
+  Errc otherwise{};                ///< for any other version
   std::size_t added_in_third = 0;  ///< 0 if the structure has no version 3
 };
 

@@ -44,7 +44,7 @@ Outcome<void> check_owner_signed(const Admission& admission, const order::Charte
   return is_signed ? Outcome<void>{} : refuse(errc::authority_admission_order, "enrolment");
 }
 
-/// If the restrictions have changed since the owner signed, the parties must sign anew.
+/// If the restrictions have changed since the owner signed, the parties must sign again.
 Outcome<void> update_carried(Admission& admission, const CarriedRestrictions& carried) {
   if (!admission.order_file.empty()) {
     DAYMARK_TRY(const auto parsed, parse_file(admission.order_file));
@@ -131,7 +131,7 @@ Outcome<bool> Admissions::is_enrolled(const Admission& admission) {
   if (admission.order_file.empty()) return false;
   DAYMARK_TRY(const auto parsed, parse_file(admission.order_file));
   DAYMARK_TRY(const auto stored, records_.order(parsed->order.hash));
-  // One that no witness cosigned in time never reaches the chip, so the parties must sign anew.
+  // One that no witness cosigned in time never reaches the chip, so the parties must sign again.
   return stored && (stored->publication || clock_.now() < parsed->order.expires);
 }
 

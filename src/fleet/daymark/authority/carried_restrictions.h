@@ -47,7 +47,7 @@ class CarriedRestrictions {
 
 /// The record of the chip that an enrolment names, still without a slot. Errors: those of the
 /// parsers.
-[[nodiscard]] Outcome<ChipRecord> enrolled_chip(ByteView enrolment);
+[[nodiscard]] Outcome<ChipRecord> enrolled_chip(ByteView content);
 
 /// Stores what a logged enrolment carries from an earlier chip ID. Errors: those of the parser and
 /// the records.

@@ -78,9 +78,10 @@ Outcome<void> DenialIndex::refresh(Records& records, const CharterChain& charter
   const MutexLock lock(mutex_);
   for (const auto& [chip, denials] : added) {
     std::vector<LoggedRestriction>& known = denials_[chip];
-    for (const LoggedRestriction& one : denials)
+    for (const LoggedRestriction& one : denials) {
       if (std::ranges::count(known, one.logged, &LoggedRestriction::logged) == 0)
         known.push_back(one);
+    }
   }
   count_ = std::max(count_, count);
   return {};

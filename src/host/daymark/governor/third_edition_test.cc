@@ -12,10 +12,13 @@
 namespace daymark::governor {
 namespace {
 
-using namespace daymark::governor::testing;
 using order::Edition;
 using order::OrderKind;
 using order::RestrictionKind;
+using testing::Device;
+using testing::Logged;
+using testing::verdict;
+using testing::World;
 
 class GovernorThirdEditionTest : public ::testing::Test {
  protected:
@@ -237,7 +240,7 @@ TEST_F(GovernorThirdEditionTest, AFindingBeyondTheChipsCapacityDeniesForItsWhole
 
 TEST_F(GovernorThirdEditionTest, AFindingNeedsItsQuorumItsChipAndATimelyProof) {
   start();
-  order::FindingFile file = order::testing::answered_finding(world, device.chip.id);
+  const order::FindingFile file = order::testing::answered_finding(world, device.chip.id);
   order::FindingFile alone = file;
   alone.signatures.pop_back();
   EXPECT_EQ(take(logged(alone)), "order_quorum");

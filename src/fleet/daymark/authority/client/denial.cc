@@ -71,9 +71,10 @@ UnixMillis case_time(const Signing& signing) {
 Outcome<void> post_case_file(const authority::AuthorityClient& server, ByteView file,
                              const Signing& signing) {
   std::string route = "/denials";
-  if (signing.charter.edition >= order::Edition::third && !signing.keys.empty())
+  if (signing.charter.edition >= order::Edition::third && !signing.keys.empty()) {
     route += "?party=" +
              order::names_of(signing.charter, party_bit(signing.charter, *signing.keys.front()));
+  }
   DAYMARK_CHECK(server.post(route, file, "application/cbor"));
   return {};
 }

@@ -93,9 +93,10 @@ const LoggedBatch& repeated_batch(const FleetHistory& fleet, std::uint64_t slot)
   const LeafContent& newest = content_at(*batches.back().summary, slot);
   if (fleet.rules.edition < 3 || !std::holds_alternative<entitlement::Denial>(newest))
     return batches.back();
-  for (const LoggedBatch& batch : std::views::reverse(batches))
+  for (const LoggedBatch& batch : std::views::reverse(batches)) {
     if (std::holds_alternative<entitlement::Licence>(content_at(*batch.summary, slot)))
       return batch;
+  }
   return batches.back();
 }
 
