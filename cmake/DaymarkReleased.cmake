@@ -50,13 +50,13 @@ endfunction()
 
 # daymark_write_released_headers(DIRECTORY) writes the headers that programs must find before those in src:
 # - each old header, from src/released if it is written by hand there, and generated otherwise;
-# - a copy of each moved header that ends by including the old one, so that a program which includes it only indirectly keeps the old
+# - a copy of each moved or added-to header that ends by including the old one, so that a program which includes it only indirectly keeps the old
 #   names too.
 function(daymark_write_released_headers directory)
   cmake_path(GET CMAKE_CURRENT_FUNCTION_LIST_DIR PARENT_PATH root)
   file(GLOB layers LIST_DIRECTORIES ON ${root}/src/*/daymark)
   file(COPY ${root}/src/released/daymark DESTINATION ${directory})
-  daymark_read_moves(header rows)
+  daymark_read_moves("(header|addition)" rows)
   foreach(row IN LISTS rows)
     separate_arguments(types UNIX_COMMAND "${row}")
     list(POP_FRONT types old new)

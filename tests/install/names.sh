@@ -4,7 +4,7 @@ set -euo pipefail
 scratch=$(mktemp -d)
 trap 'rm -rf "$scratch"' EXIT
 if ! {
-  cmake --install "$2" --prefix "$scratch/prefix" &&
+  cmake --install "$2" --prefix "$scratch/prefix" >/dev/null &&
     cmake -S "$1/tests/released/names" -B "$scratch/build" -G Ninja -DCMAKE_CXX_COMPILER="$3" -DCMAKE_PREFIX_PATH="$scratch/prefix" &&
     cmake --build "$scratch/build"
 } >"$scratch/log" 2>&1; then
