@@ -42,10 +42,9 @@ TEST(CopyLog, ACopyOpensWholeWhileTheLogFolds) {
   ASSERT_TRUE(log);
   while (!std::filesystem::exists(from + "/head.signed"))
     extend(*log);
-  std::atomic<bool> done{false};
   std::atomic<std::uint64_t> durable{log->tree().size().value};
-  std::jthread writer([&] {
-    while (!done) {
+  const std::jthread writer([&](const std::stop_token& stop) {
+    while (!stop.stop_requested()) {
       extend(*log);
       durable = log->tree().size().value;
     }
@@ -58,7 +57,6 @@ TEST(CopyLog, ACopyOpensWholeWhileTheLogFolds) {
     ASSERT_TRUE(copy) << i;
     EXPECT_GE(copy->tree().size().value, least) << i;
   }
-  done = true;
 }
 
 TEST(CopyLog, SaysWhereItCanNotWrite) {
