@@ -236,9 +236,11 @@ class ModelledFleet:
         self.orders.append(({"kind": "restoration", "issued": self.now(), "logged": self.now()}, [chip]))
 
     def carry_over(self, old, new):
-        """Whatever has named the old chip ID so far also applies to the new one."""
-        for _, chips in self.orders:
-            if old in chips:
+        """What has named the old chip ID also applies to the new one. An enrolment omits a suspension that was lifted or replaced."""
+        named = [(event, chips) for event, chips in self.orders if old in chips]
+        ended_before = max((event["issued"] for event, _ in named if event["kind"] in ("suspend", "resume")), default=0)
+        for event, chips in named:
+            if event["kind"] != "suspend" or event["issued"] >= ended_before:
                 chips.append(new)
 
     def record(self, gpu, status, used):
