@@ -116,6 +116,7 @@ void put_licence(Actor& actor, Words& out) {
   out.relative(state.lease.not_after, now, Millis{});
   const std::uint64_t left = allowance_left(state.lease);
   out.put(static_cast<std::int64_t>(std::min(left, allowance_cap)));
+  out.put(state.lease.used > state.lease.allowance);
   if (state.current.held) out.put(std::int64_t{state.current.leaf.cluster_max});
   if (!state.next.held) return;
   out.put(std::int64_t{state.next.leaf.cluster_max});
@@ -346,7 +347,6 @@ void put_third_edition(Actor& actor, Words& out) {
   const order::Charter& charter = actor.mint.charter_of(actor.machine);
   const bool waits = state.other_role == governor::OtherCharter::waiting;
   const order::Charter& next = waits ? actor.mint.charter_of(state.other) : charter;
-  if (!is_third(charter) && !is_third(next)) return;
   const Host& host = actor.machine.host;
   const UnixMillis earliest = actor.machine.governor().clock().earliest;
   // The time counted by the tick decides nothing under an older edition.
@@ -459,7 +459,22 @@ std::vector<Word> words_of(std::string_view state) {
   return out;
 }
 
+bool knows_third_edition(Actor& actor) {
+  const State& state = actor.state();
+  if (state.life == governor::Life::unprovisioned || state.life == governor::Life::released)
+    return false;
+  return is_third(actor.mint.charter_of(actor.machine)) ||
+         (state.other_role == governor::OtherCharter::waiting &&
+          is_third(actor.mint.charter_of(state.other)));
+}
+
 std::string abstraction(Actor& actor) {
+  Words more;
+  if (knows_third_edition(actor)) put_third_edition(actor, more);
+  return older_abstraction(actor) + more.take();
+}
+
+std::string older_abstraction(Actor& actor) {
   const State& state = actor.state();
   Words out;
   out.put(static_cast<std::int64_t>(state.life));
@@ -475,7 +490,6 @@ std::string abstraction(Actor& actor) {
   put_grants(actor, out);
   put_restrictions(actor, out);
   put_host(actor, out);
-  put_third_edition(actor, out);
   return out.take();
 }
 

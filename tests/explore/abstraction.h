@@ -8,18 +8,15 @@
 //   the chip's clock: fresh, how much longer, earliest and latest and the saved floor relative to
 //   the true time;
 //   of each place whether the latest order was issued within this second;
-//   the lease: start and end relative to the true time, whether it is used up or about to be; the
-//   terms in force and those that wait, and when they begin; denial; request outstanding; whether
-//   any usage was counted;
-//   grace left and reserved, capped at 4 s; emergency time granted;
-//   suspension of the fleet and of the chip: announced, active, ended by an appeal; start, end,
-//   length, rest by the chip's tick, how much of it by earliest; term of an appeal, confirmed; when
-//   the last one ended;
-//   policy and firmware in force and waiting;
-//   what is left of the year's suspensions, and how far what was served reaches beyond the true
-//   time, earliest and the saved floor;
-//   lapsed since when; running permit and its rest; session with beacon 0;
-//   what the host holds: an order kept back, an order to replay.
+//   the lease: start and end relative to the true time, whether it is overdrawn, used up or about
+//   to be; the terms in force and those that wait, and when they begin; denial; request
+//   outstanding; whether any usage was counted; grace left and reserved, capped at 4 s; emergency
+//   time granted; suspension of the fleet and of the chip: announced, active, ended by an appeal;
+//   start, end, length, rest by the chip's tick, how much of it by earliest; term of an appeal,
+//   confirmed; when the last one ended; policy and firmware in force and waiting; what is left of
+//   the year's suspensions, and how far what was served reaches beyond the true time, earliest and
+//   the saved floor; lapsed since when; running permit and its rest; session with beacon 0; what
+//   the host holds: an order kept back, an order to replay.
 //
 // Where the charter in force or the waiting one is of the third edition, also: the editions and the
 // bounds that an amendment can shorten; which restrictions the charters name; the exact allowance
@@ -44,6 +41,12 @@ namespace daymark::explore {
 
 /// The abstract state of the actor's machine, as bytes that can be compared.
 [[nodiscard]] std::string abstraction(Actor& actor);
+
+/// The same without what only the third edition adds.
+[[nodiscard]] std::string older_abstraction(Actor& actor);
+
+/// Whether the charter in force or the waiting one is of the third edition.
+[[nodiscard]] bool knows_third_edition(Actor& actor);
 
 /// One part of an abstract state: a span of time, or a flag or count.
 struct Word {

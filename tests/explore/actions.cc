@@ -200,8 +200,12 @@ void add_reading(std::vector<Action>& out) {
   add("permit renewal", Op::permit_renew, renew_permit);
   add("permit end", Op::permit_end, end_permit);
   add("usage", Op::record_usage, [](Actor& a) { return use(a, 10); });
-  add("usage of all", Op::record_usage,
-      [](Actor& a) { return use(a, std::max<std::uint64_t>(allowance_left(a.state().lease), 1)); });
+  add("usage of all", Op::record_usage, [](Actor& a) -> Verdict {
+    // Before the third edition, the abstraction knows only whether there is an overdraft.
+    const governor::Lease& lease = a.state().lease;
+    if (lease.used > lease.allowance && !knows_third_edition(a)) return {};
+    return use(a, std::max<std::uint64_t>(allowance_left(lease), 1));
+  });
 }
 
 void add_custody(std::vector<Action>& out) {

@@ -274,21 +274,25 @@ void Explorer::compare_twins() {
   }
 }
 
-/// The machine has just made `step`; puts the other one of the pair beside it.
+/// The machine has just made `step`; puts the other one of the pair beside it. An upgrade to the
+/// third edition adds details in which the pair was free to differ, so those are not compared.
 void Explorer::compare_closely(const Twin& twin, std::size_t action, const Step& step) {
-  const std::string mine = abstract_;
+  const std::array<std::string, 2> results{older_abstraction(actor_), abstract_};
   load(parent_);
+  const bool was_third = knows_third_edition(actor_);
+  const std::string& mine = results.at(was_third ? 1 : 0);
   const RoundedSpans spans = rounded_spans(actor_);
   snapshots_.put_back(nodes_[twin.node].snapshot, *machine_);
   const std::int64_t drift = drift_of(spans, rounded_spans(actor_));
   look(actor_, before_);
   Step other;
   const bool both = step.action != nullptr && outcome(action, twin.node, other) != not_there;
+  if (!was_third) abstract_ = older_abstraction(actor_);
   load(parent_);
   look(actor_, before_);
   if (both && answer_of(step) == answer_of(other) &&
       within_drift(mine, abstract_, drift, *step.action)) {
-    ++report_.drifted;
+    if (mine != abstract_) ++report_.drifted;
     return;
   }
   note("equal abstract states behave alike", twin.node,
