@@ -1,3 +1,3 @@
 # The sources that usage.cc needs.
-sources(src/verify/daymark/usage disclosure_parts disclosure_verify fleet_usage job_labels opening_record proof_signers
+sources(src/verify/daymark/usage activity billing/commitment disclosure_parts disclosure_verify fleet_usage job_labels opening_record proof_signers
   refused_attempt statement_columns statement_month statement_tally)

@@ -25,6 +25,7 @@
 #include "daymark/base/level.h"
 #include "daymark/base/random.h"
 #include "daymark/ledger/record.h"
+#include "daymark/usage/gpu_time.h"
 #include "daymark/usage/telemetry.h"
 
 namespace daymark::usage {
@@ -89,6 +90,8 @@ struct UsageInterval {
   ledger::Sums use;
   /// The weakest within the interval.
   Basis basis = Basis::tensor_activity;
+  /// Like the energy, it is interpolated between two samples, however far apart they are.
+  Activity activity = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Time without samples, and the energy that was interpolated for it. Energy that a counter

@@ -28,6 +28,11 @@ bool any_work(const Sample& a, const Sample& b) {
          b.tensor_active.value_or(0) > 0;
 }
 
+std::optional<double> mean_busy(const Sample& a, const Sample& b) {
+  if (!a.busy || !b.busy) return std::nullopt;
+  return std::clamp((*a.busy + *b.busy) / 2, 0.0, 1.0);
+}
+
 ledger::Sums plus(const ledger::Sums& a, const ledger::Sums& b) {
   // Bounded by telemetry_span_max and the greatest peak, far below 64 bits.
   return {{a.ops_low.value + b.ops_low.value},
@@ -101,7 +106,8 @@ ChipMeter::ChipMeter(const AccountOptions& options, const Sample& first)
 
 Result<void> ChipMeter::add(const Sample& sample, std::vector<UsageInterval>& out) {
   if (sample.at < last_.at) return fail(errc::telemetry_order, field::telemetry_time);
-  const Step step{sample.at, rates(sample), energy_.step(last_, sample)};
+  const Step step{sample.at, rates(sample), energy_.step(last_, sample), mean_busy(last_, sample),
+                  !any_work(last_, sample)};
   note(sample, step.rates);
   count_step(sample, step.joules);
   spread(step, out);
@@ -152,6 +158,8 @@ void ChipMeter::close(std::vector<UsageInterval>& out) {
   done.start = open_.start;
   done.end = at_;
   done.basis = open_.basis;
+  done.activity = open_.activity;
+  done.activity.busy = std::min(Millis{std::llround(open_.busy_millis)}, done.activity.known);
   const double joules = open_.joules + joules_carried_;
   joules_carried_ = joules - std::floor(joules);
   done.use.chip_millis = {static_cast<std::uint64_t>((at_ - open_.start).value)};
@@ -245,6 +253,10 @@ void ChipMeter::spread(const Step& step, std::vector<UsageInterval>& out) {
     open_.high += step.rates.high * span;
     open_.joules += step.joules * span / whole;
     open_.basis = std::max(open_.basis, step.rates.basis);
+    if (step.busy) {
+      open_.activity.add({end - at_, {}, step.is_idle ? end - at_ : Millis{}});
+      open_.busy_millis += *step.busy * span * 1000;
+    }
     at_ = end;
     if (at_ == boundary) close(out);
   }

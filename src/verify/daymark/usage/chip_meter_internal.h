@@ -75,6 +75,8 @@ class ChipMeter {
     Millis until;
     Rates rates;
     double joules = 0;
+    std::optional<double> busy;
+    bool is_idle = false;
   };
 
   struct Open {
@@ -83,6 +85,8 @@ class ChipMeter {
     double high = 0;
     double joules = 0;
     Basis basis = Basis::tensor_activity;
+    Activity activity;
+    double busy_millis = 0;  ///< Activity::busy before it is rounded.
   };
 
   /// The steps between samples whose lengths are within a factor of two.

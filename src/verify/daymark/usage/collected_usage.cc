@@ -7,6 +7,8 @@
 #include "daymark/base/errors.h"
 #include "daymark/ledger/errors.h"
 #include "daymark/usage/accounting_phrases_internal.h"
+#include "daymark/usage/activity_file.h"
+#include "daymark/usage/disclosure_format_internal.h"
 #include "daymark/usage/ledger_checkpoints.h"
 #include "daymark/usage/record_file.h"
 
@@ -41,13 +43,50 @@ std::set<std::string, std::less<>> truncated_jobs(const Accounting& accounting,
   return out;
 }
 
+/// Drops the checkpoints that the month does not need, and returns the time between the others. A
+/// proof includes the record before the month and the record after it.
+TimeRange keep_checkpoints_around(const Month& month, std::vector<LedgerCheckpoint>& checkpoints) {
+  TimeRange out{{}, {std::numeric_limits<std::int64_t>::max()}};
+  const auto first_from = [&](UnixMillis time) {
+    return std::ranges::lower_bound(checkpoints, time, {}, &LedgerCheckpoint::next_start);
+  };
+  if (!std::ranges::is_sorted(checkpoints, {}, &LedgerCheckpoint::next_start)) return out;
+  if (const auto after = first_from(month.end); checkpoints.end() - after > 1) {
+    checkpoints.erase(after + 2, checkpoints.end());
+    out.end = checkpoints.back().next_start;
+  }
+  if (const auto inside = first_from(month.begin); inside != checkpoints.begin()) {
+    checkpoints.erase(checkpoints.begin(), inside - 1);
+    out.start = checkpoints.front().next_start;
+  }
+  return out;
+}
+
+std::uint64_t records_before(const LedgerCheckpoint& checkpoint) {
+  const auto tree = ledger::SumTree::load(checkpoint.ledger, internal::any_peak);
+  return tree ? tree->size().value : 0;
+}
+
 }  // namespace
 
-Outcome<void> CollectedUsage::read_chip(AttestedRecords attested, const std::string& records_file) {
+Outcome<void> CollectedUsage::read_chip(AttestedRecords attested, const std::string& records_file,
+                                        const std::optional<Month>& month) {
   ChipRecords& chip = attested.chip;
-  DAYMARK_TRY(chip.records, read_intact_records(records_file));
-  if (chip.records.size() > chip.ledger.size.value) chip.records.resize(chip.ledger.size.value);
-  DAYMARK_TRY(const auto checkpoints, read_checkpoints(checkpoint_file_of(records_file)));
+  DAYMARK_TRY(auto checkpoints, read_checkpoints(checkpoint_file_of(records_file)));
+  std::uint64_t counted = chip.ledger.size.value;
+  if (month) {
+    const TimeRange needed = keep_checkpoints_around(*month, checkpoints);
+    if (needed.start != UnixMillis{})
+      counted -= std::min(counted, records_before(checkpoints.front()));
+    DAYMARK_TRY(chip.records, read_records_within(records_file, needed));
+  } else {
+    DAYMARK_TRY(chip.records, read_intact_records(records_file));
+  }
+  if (chip.records.size() > counted) chip.records.resize(counted);
+  if (!chip.records.empty()) {
+    const TimeRange recorded{chip.records.front().start, chip.records.back().end};
+    DAYMARK_TRY(chip.activity, read_activity(activity_file_of(records_file), recorded));
+  }
   series.push_back(provable_series(attested, checkpoints));
   chips.push_back(std::move(attested));
   return {};
@@ -133,7 +172,13 @@ Result<Comparisons> CollectedUsage::compare_with(Accounting& accounting,
 
 Outcome<void> CollectedUsage::read_labels(const std::string& installation_file,
                                           const LabelFiles& files) {
-  DAYMARK_TRY(labels, read_job_labels(installation_file));
+  std::set<JobId> jobs;
+  for (const AttestedRecords& chip : chips) {
+    for (const ledger::UsageRecord& record : chip.chip.records)
+      jobs.insert(record.job);
+  }
+  DAYMARK_TRY(labels, chips.empty() ? read_job_labels(installation_file)
+                                    : read_labels_of(installation_file, jobs));
   if (!files.labels.empty()) {
     std::error_code ignored;
     if (!std::filesystem::exists(files.labels, ignored))

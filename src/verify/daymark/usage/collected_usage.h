@@ -26,10 +26,13 @@ struct CollectedUsage {
   std::optional<InputSummary> label_input = {};
 
   /// Adds a GPU that has just signed its ledger, and reads its records and checkpoints. Records
-  /// that the signature does not cover yet are left out. Errors: those of reading the files.
-  [[nodiscard]] Outcome<void> read_chip(AttestedRecords attested, const std::string& records_file);
+  /// that the signature does not cover yet are left out. With a `month`, it reads only what the
+  /// report and the proof of that month need. Errors: those of reading the files.
+  [[nodiscard]] Outcome<void> read_chip(AttestedRecords attested, const std::string& records_file,
+                                        const std::optional<Month>& month = {});
 
-  /// Sets `labels` and `label_input`. Errors: those of read_all_labels().
+  /// Sets `labels` and `label_input`. If GPUs have been read, it leaves out the installation's
+  /// labels that none of their records has. Errors: those of read_all_labels().
   [[nodiscard]] Outcome<void> read_labels(const std::string& installation_file,
                                           const LabelFiles& files);
 

@@ -32,6 +32,7 @@ Result<ProvenRecords> read_chip(cbor::Reader& in) {
   // Any key can claim any level, and nothing in the file backs more than a host's signature.
   out.level = std::min(attested.level, Level::host_signed);
   out.as_of = attested.clock.earliest;
+  if (attested.standing != governor::Standing::released) out.chip.in_fleet_at = out.as_of;
   DAYMARK_TRY(const ByteView parts, in.read_bytes(0, usage_proof_max));
   DAYMARK_TRY(internal::LedgerParts ledger, internal::read_ledger_parts(parts, out.id));
   DAYMARK_TRY(const ledger::Head head, internal::head_of_parts(ledger));
@@ -82,6 +83,10 @@ ChipCoverage coverage_of_proven(const ProvenRecords& proven, const std::optional
   out.is_proven = true;
   out.is_complete = proven.is_complete(month);
   if (month && proven.covered_until() < month->end) out.up_to = proven.covered_until();
+  if (!out.is_complete) return out;
+  const bool has_first = proven.hidden.empty() || proven.hidden.front().place > 0;
+  out.time = internal::divide_time(proven.chip.records,
+                                   internal::recorded_range(proven.chip, has_first, month));
   return out;
 }
 
@@ -133,6 +138,7 @@ Result<Statement> state_proof(const UsageProof& proof, const StatementOptions& o
   const std::optional<Month> month = month_named(options.month);
   for (const ProvenRecords& proven : proof.chips)
     out.chips.push_back(coverage_of_proven(proven, month));
+  out.time = internal::total_time(out.chips);
   return out;
 }
 

@@ -8,6 +8,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"
+#include "daymark/base/time.h"
 #include "daymark/usage/statement_columns.h"
 #include "daymark/usage/statement_tally_internal.h"
 
@@ -51,6 +52,27 @@ Result<std::vector<FleetGpu>> parse_fleet_gpus(std::string_view json) {
     if (uses[gpu.name] > 1) gpu.name = to_hex(gpu.id.view());
   }
   return out;
+}
+
+Result<void> add_memberships(std::string_view json, std::span<FleetGpu> gpus) {
+  DAYMARK_TRY(const nlohmann::json page, daymark::internal::parse_json(json));
+  if (!page.contains("items") || !page["items"].is_array()) return fail(errc::json_malformed);
+  std::map<ChipId, TimeRange> ranges;
+  for (const nlohmann::json& item : page["items"]) {
+    DAYMARK_TRY(const std::string id, daymark::internal::text_member(item, "chip"));
+    DAYMARK_TRY(const auto chip, from_hex_fixed<ChipId::size>(id));
+    TimeRange& range = ranges[ChipId{chip}];
+    for (const auto& [name, time] : {std::pair{"joined", &range.start}, {"until", &range.end}}) {
+      DAYMARK_TRY(const std::string text, daymark::internal::text_member(item, name));
+      DAYMARK_TRY(*time, from_rfc3339(text));
+    }
+  }
+  for (FleetGpu& gpu : gpus) {
+    // The log does not have the day on which a GPU was transferred from another fleet.
+    const auto found = ranges.find(gpu.id);
+    if (found != ranges.end() && found->second.start != UnixMillis{}) gpu.in_fleet = found->second;
+  }
+  return ok();
 }
 
 FleetUsage::FleetUsage(std::vector<FleetGpu> gpus, std::string month)
@@ -97,6 +119,15 @@ Result<void> FleetUsage::add_gpu(const FleetGpu& gpu, UsageProof& single) {
   DAYMARK_TRY(Statement statement, state_proof(single, all));
   for (StatementLine& line : statement.lines)
     line.host = gpu.host;
+  if (std::optional<GpuTime>& time = statement.chips.front().time; time && gpu.in_fleet) {
+    // The lines include what the GPU did while it waited for its enrolment.
+    TimeRange range = *gpu.in_fleet;
+    if (!chip.chip.records.empty()) {
+      range = {std::min(range.start, chip.chip.records.front().start),
+               std::max(range.end, chip.chip.records.back().end)};
+    }
+    time = internal::divide_time(chip.chip.records, within_period(range));
+  }
   GpuUsage usage{proofs_.size() - 1, std::move(statement),
                  signed_labels(chip, single.labels, all.month), chip.covered_until()};
   const GpuUsage* const known = usage_of(gpu.id);
@@ -131,6 +162,7 @@ Result<Statement> FleetUsage::statement(StatementOptions options) const {
   }
   for (auto& [key, line] : lines)
     out.lines.push_back(std::move(line));
+  out.time = total_time();
   std::ranges::stable_sort(out.refusals, {}, [](const auto& one) { return one.what.when; });
   return out;
 }
@@ -157,10 +189,39 @@ SignedLabels FleetUsage::labels() const {
   return out;
 }
 
+TimeRange FleetUsage::within_period(const TimeRange& time) const {
+  const std::optional<Month> month = month_named(month_.value_or(""));
+  return month ? time.within({month->begin, month->end}) : time;
+}
+
+std::optional<GpuTime> FleetUsage::total_time() const {
+  GpuTime out;
+  for (const FleetGpu& gpu : gpus_) {
+    std::optional<GpuTime> time;
+    if (gpu.in_fleet) time = GpuTime{{}, {}, within_period(*gpu.in_fleet).length()};
+    if (const GpuUsage* const usage = usage_of(gpu.id)) time = usage->statement.chips.front().time;
+    if (!time) return std::nullopt;
+    out.add(*time);
+  }
+  return out;
+}
+
+bool FleetUsage::was_in_fleet(const FleetGpu& gpu) const {
+  return !gpu.in_fleet || !month_named(month_.value_or("")) ||
+         !within_period(*gpu.in_fleet).empty();
+}
+
+bool FleetUsage::reaches_end(const FleetGpu& gpu) const {
+  const GpuUsage* const usage = usage_of(gpu.id);
+  if (usage == nullptr) return false;
+  const std::optional<UnixMillis>& up_to = usage->statement.chips.front().up_to;
+  return !up_to || (gpu.is_retired && gpu.in_fleet && *up_to >= gpu.in_fleet->end);
+}
+
 bool FleetUsage::is_complete() const {
   return std::ranges::all_of(gpus_, [&](const FleetGpu& gpu) {
-    const GpuUsage* const usage = usage_of(gpu.id);
-    return usage == nullptr ? gpu.is_retired : usage->statement.chips.front().is_complete;
+    return !was_in_fleet(gpu) ||
+           (reaches_end(gpu) && usage_of(gpu.id)->statement.chips.front().is_complete);
   });
 }
 

@@ -18,10 +18,16 @@ struct FleetGpu {
   std::string name;  ///< "host/gpu0", or the chip ID if that is unknown or ambiguous.
   bool is_simulated = false;
   bool is_retired = false;
+  /// From its enrolment to its departure or to the present. An older authority does not tell.
+  std::optional<TimeRange> in_fleet = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Parses the answer of GET /chips. Errors: errc::json_malformed, and those of from_hex_fixed.
 [[nodiscard]] Result<std::vector<FleetGpu>> parse_fleet_gpus(std::string_view json);
+
+/// Sets FleetGpu::in_fleet from the answer of GET /memberships. Errors: errc::json_malformed,
+/// errc::time_malformed, and those of from_hex_fixed.
+[[nodiscard]] Result<void> add_memberships(std::string_view json, std::span<FleetGpu> gpus);
 
 /// What one proof shows about one GPU.
 struct GpuUsage {
@@ -42,7 +48,8 @@ struct ProofFile {
 /// It keeps only sums, so its size does not grow with the number of records. Not thread-safe.
 class FleetUsage {
  public:
-  /// Without a `month`, the report covers the period that the proofs were made for.
+  /// GPUs that were not in the fleet during the month need no proof. Without a `month`, the report
+  /// covers the period that the proofs were made for.
   FleetUsage(std::vector<FleetGpu> gpus, std::string month);
 
   /// Verifies a proof. One that is not valid is listed as refused. A GPU that is in several proofs
@@ -66,7 +73,15 @@ class FleetUsage {
 
   [[nodiscard]] SignedLabels labels() const;
 
-  /// True if every GPU that is not retired has a proof, and no proof hides records of the period.
+  /// False if the GPU joined after the report's month or left before it.
+  [[nodiscard]] bool was_in_fleet(const FleetGpu& gpu) const;
+
+  /// False if the report is for a month, and the GPU's proof ends before both the month's end and
+  /// the GPU's departure.
+  [[nodiscard]] bool reaches_end(const FleetGpu& gpu) const;
+
+  /// True if every GPU that was in the fleet has a proof that reaches the end of the period, and no
+  /// proof hides records of the period (PROTOCOL §15.4).
   [[nodiscard]] bool is_complete() const;
 
   [[nodiscard]] bool has_refused_proof() const;
@@ -75,6 +90,8 @@ class FleetUsage {
   [[nodiscard]] bool is_simulated() const;
 
  private:
+  [[nodiscard]] TimeRange within_period(const TimeRange& time) const;
+  [[nodiscard]] std::optional<GpuTime> total_time() const;
   [[nodiscard]] Result<void> add_gpu(const FleetGpu& gpu, UsageProof& single);
 
   std::vector<FleetGpu> gpus_;

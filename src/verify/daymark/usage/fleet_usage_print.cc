@@ -60,7 +60,7 @@ std::string to_json(const FleetUsage& fleet, const Statement& statement) {
       item["proof"] = fleet.proofs()[usage->proof].name;
       item["covered_until"] = to_rfc3339(usage->covered_until);
       out["chips"][place++].update(item);
-    } else {
+    } else if (fleet.was_in_fleet(gpu)) {
       out["missing"].push_back(std::move(item));
     }
   }

@@ -102,7 +102,9 @@ TEST(FleetUsage, AProofThatHidesRecordsIsNotComplete) {
   ASSERT_TRUE(fleet.add("part", print_usage_proof(shown, "", {}).value()));
   EXPECT_FALSE(fleet.is_complete());
   ASSERT_TRUE(fleet.add("whole", host_proof(1, 4)));
-  EXPECT_TRUE(fleet.is_complete()) << "a retired GPU needs no proof";
+  EXPECT_FALSE(fleet.is_complete()) << "retiring a GPU hides nothing";
+  ASSERT_TRUE(fleet.add("retired", host_proof(2, 1)));
+  EXPECT_TRUE(fleet.is_complete());
 }
 
 TEST(FleetUsage, ProofsOfDifferentPeriodsNeedAMonth) {

@@ -3,7 +3,6 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <sys/stat.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -11,13 +10,15 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/usage/append_internal.h"
+#include "daymark/usage/file_parts_internal.h"
 
 namespace daymark::usage {
 
 namespace {
 
-/// Room for a million jobs a year over several years.
-constexpr std::size_t label_file_max = std::size_t{1} << 30U;
+constexpr std::string_view label_line_start = R"({"id":")";
+/// The file is read in blocks of this size, which is far more than the longest line.
+constexpr std::size_t label_block_size = std::size_t{1} << 20U;
 
 ByteView bytes_of(std::string_view text) {
   return {reinterpret_cast<const Byte*>(text.data()), text.size()};  // NOLINT(*-reinterpret-cast)
@@ -32,8 +33,11 @@ Result<JobLabel> parse_label(std::string_view line) {
   DAYMARK_TRY(out.user, daymark::internal::text_member(json, "user"));
   DAYMARK_TRY(out.account, daymark::internal::text_member(json, "account"));
   DAYMARK_TRY(out.partition, daymark::internal::text_member(json, "partition"));
-  if (json.contains("program")) {
-    DAYMARK_TRY(out.program, daymark::internal::text_member(json, "program"));
+  for (const auto& [name, text] : {std::pair{"program", &out.program},
+                                   {"namespace", &out.pod_namespace},
+                                   {"workload", &out.workload}}) {
+    if (!json.contains(name)) continue;
+    DAYMARK_TRY(*text, daymark::internal::text_member(json, name));
   }
   if (json.contains("seed")) {
     DAYMARK_TRY(const std::string seed, daymark::internal::text_member(json, "seed"));
@@ -42,10 +46,42 @@ Result<JobLabel> parse_label(std::string_view line) {
   return out;
 }
 
-Outcome<std::string> text_of(const std::string& path) {
-  struct stat status{};
-  if (::stat(path.c_str(), &status) != 0) return std::string();
-  return read_text(path, label_file_max);
+bool is_of_another_job(std::string_view line, const std::set<JobId>* jobs) {
+  if (jobs == nullptr || !line.starts_with(label_line_start)) return false;
+  const auto id =
+      from_hex_fixed<JobId::size>(line.substr(label_line_start.size(), 2 * JobId::size));
+  return id && !jobs->contains(JobId{*id});
+}
+
+Result<void> add_label_line(std::string_view line, const std::set<JobId>* jobs, JobLabels& out) {
+  // A crash leaves a line without its closing brace.
+  if (!line.ends_with('}') || is_of_another_job(line, jobs)) return ok();
+  DAYMARK_TRY(JobLabel label, parse_label(line));
+  const JobId id = job_id(label);
+  if (jobs == nullptr || jobs->contains(id)) out.insert_or_assign(id, std::move(label));
+  return ok();
+}
+
+/// `jobs` is null for all jobs.
+Outcome<JobLabels> read_label_lines(const std::string& path, const std::set<JobId>* jobs) {
+  DAYMARK_TRY(const FileParts file, FileParts::open(path));
+  JobLabels out;
+  std::size_t number = 0;
+  for (std::size_t offset = 0; offset < file.size();) {
+    DAYMARK_TRY(const std::vector<Byte> block, file.read(offset, label_block_size));
+    if (block.empty()) break;
+    std::string_view text = text_of(block);
+    if (block.size() == label_block_size && text.contains('\n'))
+      text = text.substr(0, text.rfind('\n') + 1);
+    offset += text.size();
+    for (std::size_t end = 0; !text.empty(); text.remove_prefix(std::min(end + 1, text.size()))) {
+      end = std::min(text.find('\n'), text.size());
+      ++number;
+      if (const Result<void> added = add_label_line(text.substr(0, end), jobs, out); !added)
+        return std::unexpected(Failure(added.error(), path, fmt::format("line {}", number)));
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -91,12 +127,17 @@ std::string print_job_label(const JobLabel& label) {
                       {"partition", label.partition}};
   if (!label.program.empty()) json["program"] = label.program;
   if (label.seed) json["seed"] = to_hex(*label.seed);
-  return json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+  if (!label.pod_namespace.empty()) json["namespace"] = label.pod_namespace;
+  if (!label.workload.empty()) json["workload"] = label.workload;
+  const std::string members =
+      json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace).substr(1);
+  return fmt::format("{}{}\",{}\n", label_line_start, to_hex(job_id(label).view()), members);
 }
 
 Outcome<JobLabelFile> JobLabelFile::open(std::string path) {
-  DAYMARK_TRY(const std::string text, text_of(path));
-  const bool is_cut = !text.empty() && text.back() != '\n';
+  DAYMARK_TRY(const FileParts file, FileParts::open(path));
+  DAYMARK_TRY(const auto last, file.read(std::max<std::size_t>(file.size(), 1) - 1, 1));
+  const bool is_cut = !last.empty() && last.front() != '\n';
   DAYMARK_CHECK(append_to_file(path, bytes_of(is_cut ? "\n" : "")));
   return JobLabelFile(std::move(path));
 }
@@ -106,22 +147,11 @@ Outcome<void> JobLabelFile::append(const JobLabel& label) {
 }
 
 Outcome<JobLabels> read_job_labels(const std::string& path) {
-  DAYMARK_TRY(const std::string text, text_of(path));
-  JobLabels out;
-  std::size_t number = 0;
-  for (std::size_t begin = 0; begin < text.size();) {
-    const std::size_t end = std::min(text.find('\n', begin), text.size());
-    const std::string_view line = std::string_view(text).substr(begin, end - begin);
-    begin = end + 1;
-    ++number;
-    // A crash leaves a line without its closing brace.
-    if (line.empty() || line.back() != '}') continue;
-    const Result<JobLabel> label = parse_label(line);
-    if (!label)
-      return std::unexpected(Failure(label.error(), path, fmt::format("line {}", number)));
-    out.insert_or_assign(job_id(*label), *label);
-  }
-  return out;
+  return read_label_lines(path, nullptr);
+}
+
+Outcome<JobLabels> read_labels_of(const std::string& path, const std::set<JobId>& jobs) {
+  return read_label_lines(path, &jobs);
 }
 
 }  // namespace daymark::usage

@@ -9,6 +9,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,6 +29,9 @@ struct JobLabel {
   std::string program = {};  // NOLINT(readability-redundant-member-init)
   /// The secret from which the salt of a bound label was derived.
   std::optional<ByteArray<16>> seed = {};  // NOLINT(readability-redundant-member-init)
+  /// For a Kubernetes pod. The job ID does not cover them, and usage proofs leave them out.
+  std::string pod_namespace = {};  // NOLINT(readability-redundant-member-init)
+  std::string workload = {};       // NOLINT(readability-redundant-member-init)
 };
 
 /// Derives the salt from a random `seed` and the label's user, account, partition and program.
@@ -67,5 +71,10 @@ class JobLabelFile {
 /// All labels by job id; none where there is no file. Lines that a crash cut are passed over.
 /// Errors: errc::file_not_read, errc::json_malformed with the number of the line.
 [[nodiscard]] Outcome<JobLabels> read_job_labels(const std::string& path);
+
+/// The same, but only the labels of these jobs. It parses only their lines and those of earlier
+/// releases, which do not start with the job ID.
+[[nodiscard]] Outcome<JobLabels> read_labels_of(const std::string& path,
+                                                const std::set<JobId>& jobs);
 
 }  // namespace daymark::usage

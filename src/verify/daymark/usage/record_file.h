@@ -10,6 +10,7 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/ledger/record.h"
+#include "daymark/usage/gpu_time.h"
 
 namespace daymark::usage {
 
@@ -50,5 +51,10 @@ inline constexpr std::size_t record_file_max = 4UL << 30;
 /// The same, but damaged parts of the file are passed over. Errors: errc::file_not_read.
 [[nodiscard]] Outcome<std::vector<ledger::UsageRecord>> read_intact_records(
     const std::string& path);
+
+/// The first `most` intact records that start within `time`. It finds them by bisection, so its
+/// cost does not depend on the age of the ledger. Errors: errc::file_not_read.
+[[nodiscard]] Outcome<std::vector<ledger::UsageRecord>> read_records_within(
+    const std::string& path, const TimeRange& time, std::size_t most = SIZE_MAX);
 
 }  // namespace daymark::usage

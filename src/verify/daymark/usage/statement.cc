@@ -37,13 +37,16 @@ Result<Statement> state_usage(std::span<const ChipRecords> chips, const Statemen
     const std::uint64_t counted = chip.ledger.size.value;
     const Records attested =
         Records(chip.records).first(std::min<std::size_t>(chip.records.size(), counted));
-    DAYMARK_CHECK(tally.add(chip.name, attested));
+    DAYMARK_CHECK(tally.add(chip.name, attested, chip.activity));
     const bool is_whole = makes_up(attested, chip.ledger);
     coverage.push_back(
         {chip.name, counted, attested.size(), chip.ledger.totals, is_whole, is_whole});
+    const TimeRange range = internal::recorded_range(chip, true, month_named(options.month));
+    coverage.back().time = internal::divide_time(attested, range);
   }
   DAYMARK_TRY(Statement out, std::move(tally).finish());
   out.chips = std::move(coverage);
+  out.time = internal::total_time(out.chips);
   return out;
 }
 

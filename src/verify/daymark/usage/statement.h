@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "daymark/ledger/sum_tree.h"
+#include "daymark/usage/activity.h"
 #include "daymark/usage/job_labels.h"
 #include "daymark/usage/opening_record.h"
 #include "daymark/usage/refused_attempt.h"
@@ -19,6 +20,10 @@ struct ChipRecords {
   std::string name;
   std::vector<ledger::UsageRecord> records;
   ledger::Head ledger;
+  /// The time of the attestation, or 0 if the chip had left its fleet by then.
+  UnixMillis in_fleet_at = {};  // NOLINT(readability-redundant-member-init)
+  /// Only the chip's own host has it.
+  std::vector<ActivityInterval> activity = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// What lines are made of; what is not asked for is summed up.
@@ -48,6 +53,7 @@ struct StatementLine {
   std::string partition;
   std::string program = {};  // NOLINT(readability-redundant-member-init)
   std::string host = {};     // NOLINT(readability-redundant-member-init)
+  Activity activity = {};    // NOLINT(readability-redundant-member-init)
 };
 
 /// Somebody was refused an accelerator, which a chip counted: no use, and in no line.
@@ -72,6 +78,8 @@ struct ChipCoverage {
   bool is_complete = false;   ///< and no other one belongs to what was asked
   /// Where the month had not ended when the chip signed: how far the signature reaches.
   std::optional<UnixMillis> up_to = {};  // NOLINT(readability-redundant-member-init)
+  /// It is unknown if a proof hides records of the period.
+  std::optional<GpuTime> time = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct Statement {
@@ -81,6 +89,8 @@ struct Statement {
   StatementOptions options;
   std::vector<StatementRefusal> refusals;       ///< of the month that was asked for
   std::vector<StatementOpening> openings = {};  ///< of that month too
+  /// The sum over all GPUs, if it is known for each of them.
+  std::optional<GpuTime> time = {};  // NOLINT(readability-redundant-member-init)
 
   /// Whether every line is what the chips signed, and nothing is missing.
   [[nodiscard]] bool is_proven() const;

@@ -25,12 +25,31 @@ ordered_json sums_json(const ledger::Sums& use) {
           {"flop_high", static_cast<double>(use.ops_high.value) * operations_counted}};
 }
 
+double seconds_in(Millis span) {
+  return static_cast<double>(span.value) / 1000;
+}
+
+ordered_json time_json(const std::optional<GpuTime>& time) {
+  if (!time) return {};
+  return {{"in_fleet_seconds", seconds_in(time->in_fleet())},
+          {"allocated_seconds", seconds_in(time->allocated)},
+          {"free_seconds", seconds_in(time->free)},
+          {"unmetered_seconds", seconds_in(time->unmetered)}};
+}
+
+bool has_activity(const StatementLine& line) {
+  return line.activity.known != Millis{};
+}
+
 ordered_json item_json(const StatementLine& line) {
   ordered_json out;
   for (const StatementColumn& column : statement_columns())
     out[std::string(column.name)] = line.*column.text;
   out["records"] = line.records;
   out.update(sums_json(line.use));
+  out["utilisation"] = has_activity(line) ? ordered_json(line.activity.mean()) : ordered_json();
+  out["idle_seconds"] =
+      has_activity(line) ? ordered_json(seconds_in(line.activity.idle)) : ordered_json();
   return out;
 }
 
@@ -41,7 +60,8 @@ ordered_json item_json(const ChipCoverage& chip) {
           {"proven", chip.is_proven},
           {"complete", chip.is_complete},
           {"totals", sums_json(chip.totals)},
-          {"up_to", chip.up_to ? ordered_json(to_rfc3339(*chip.up_to)) : ordered_json()}};
+          {"up_to", chip.up_to ? ordered_json(to_rfc3339(*chip.up_to)) : ordered_json()},
+          {"time", time_json(chip.time)}};
 }
 
 ordered_json item_json(const StatementOpening& opening) {
@@ -92,18 +112,26 @@ std::string usage_table(const Statement& statement) {
   std::vector<TextColumn> columns(groups.size());
   columns.insert(columns.end(),
                  {{Align::right, 10}, {Align::right, 9}, {Align::right, 13}, {Align::right, 13}});
+  const bool shows_activity = std::ranges::any_of(statement.lines, has_activity);
+  if (shows_activity) columns.insert(columns.end(), 2, {Align::right, 11});
   TextTable table(std::move(columns));
   std::vector<std::string> cells(groups.size());
   std::ranges::transform(groups, cells.begin(),
                          [](const StatementColumn& group) { return ascii_upper(group.name); });
   cells.insert(cells.end(), {"HOURS", "KWH", "TERA-OPS LOW", "HIGH"});
+  if (shows_activity) cells.insert(cells.end(), {"UTILISATION", "IDLE HOURS"});
   table.add_row(cells);
   cells.resize(groups.size());
   for (const StatementLine& line : statement.lines) {
     std::ranges::transform(groups, cells.begin(), [&line](const StatementColumn& group) {
       return shown(line.*group.text);
     });
-    table.add_row(with_sums(cells, line.use));
+    std::vector<std::string> row = with_sums(cells, line.use);
+    if (has_activity(line)) {
+      row.insert(row.end(), {fmt::format("{:.0f}%", line.activity.mean() * 100),
+                             fmt::format("{:.2f}", hours_in(line.activity.idle))});
+    }
+    table.add_row(row);
   }
   cells.assign(groups.size(), "");
   if (!cells.empty()) cells.front() = "total";
@@ -193,6 +221,7 @@ std::string to_json(const Statement& statement) {
   const ordered_json out{{"proven", statement.is_proven()},
                          {"lines", items_json(statement.lines)},
                          {"total", sums_json(statement.total)},
+                         {"time", time_json(statement.time)},
                          {"chips", items_json(statement.chips)},
                          {"refused", items_json(statement.refusals)},
                          {"gate_openings", items_json(statement.openings)}};
@@ -201,6 +230,12 @@ std::string to_json(const Statement& statement) {
 
 std::string to_text(const Statement& statement) {
   std::string out = usage_table(statement);
+  if (const std::optional<GpuTime>& time = statement.time) {
+    out += fmt::format(
+        "Of {:.2f} GPU hours, {:.2f} were allocated, {:.2f} free and {:.2f} unmetered.\n",
+        hours_in(time->in_fleet()), hours_in(time->allocated), hours_in(time->free),
+        hours_in(time->unmetered));
+  }
   for (const ChipCoverage& chip : statement.chips)
     out += words_of(chip);
   return out + refusals_text(statement) + openings_text(statement);

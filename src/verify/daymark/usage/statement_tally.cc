@@ -19,6 +19,42 @@ LineKey key_of(const StatementLine& line) {
   return out;
 }
 
+TimeRange recorded_range(const ChipRecords& chip, bool has_first,
+                         const std::optional<Month>& month) {
+  // The latest minutes are still in the meter when the chip signs.
+  constexpr Millis recording_delay = minutes(5);
+  if (chip.records.empty()) return {};
+  TimeRange out{chip.records.front().start, chip.records.back().end};
+  if (chip.in_fleet_at > out.end + recording_delay) out.end = chip.in_fleet_at;
+  if (!month) return out;
+  if (!has_first) out.start = month->begin;
+  return out.within({month->begin, month->end});
+}
+
+GpuTime divide_time(std::span<const ledger::UsageRecord> records, const TimeRange& range) {
+  GpuTime out;
+  UnixMillis done = range.start;
+  for (const ledger::UsageRecord& record : records) {
+    const TimeRange part = TimeRange{record.start, record.end}.within({done, range.end});
+    if (part.empty()) continue;
+    done = part.end;
+    const bool is_job = record.job != JobId{} && !is_refusal(record) && !is_opening(record);
+    Millis& sum = is_job ? out.allocated : out.free;
+    sum = sum + part.length();
+  }
+  out.unmetered = range.length() - out.allocated - out.free;
+  return out;
+}
+
+std::optional<GpuTime> total_time(std::span<const ChipCoverage> chips) {
+  GpuTime out;
+  for (const ChipCoverage& chip : chips) {
+    if (!chip.time) return std::nullopt;
+    out.add(*chip.time);
+  }
+  return out;
+}
+
 void Tally::name_job(const JobId& job, StatementLine& line) const {
   if (job == JobId{}) return;
   const auto found = labels_.find(job);
@@ -54,7 +90,8 @@ void Tally::add_opening(const std::string& chip, const ledger::UsageRecord& reco
   openings_.push_back({chip, told.value_or(RecordedOpening{record.start})});
 }
 
-Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRecord> records) {
+Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRecord> records,
+                        std::span<const ActivityInterval> activity) {
   // Records of one job follow one another: its line is looked for once.
   StatementLine* line = nullptr;
   JobId job;
@@ -75,6 +112,7 @@ Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRe
     if (line == nullptr || record.job != job) line = &line_of(chip, record.job);
     job = record.job;
     ++line->records;
+    line->activity.add(activity_during(activity, {record.start, record.end}));
     DAYMARK_TRY(line->use, ledger::add(line->use, record.use));
   }
   return ok();

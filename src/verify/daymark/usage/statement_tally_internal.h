@@ -15,6 +15,18 @@ using LineKey = std::vector<std::string>;
 
 [[nodiscard]] LineKey key_of(const StatementLine& line);
 
+/// The time that a chip's own records and signature speak for: from its first record until it
+/// signed or left the fleet. `has_first` says whether the records include the ledger's first.
+[[nodiscard]] TimeRange recorded_range(const ChipRecords& chip, bool has_first,
+                                       const std::optional<Month>& month);
+
+/// Divides `range` by the records, which must include all that overlap it.
+[[nodiscard]] GpuTime divide_time(std::span<const ledger::UsageRecord> records,
+                                  const TimeRange& range);
+
+/// Returns nothing unless the time of every chip is known.
+[[nodiscard]] std::optional<GpuTime> total_time(std::span<const ChipCoverage> chips);
+
 /// Not thread-safe. What it is made with must outlive it.
 class Tally {
  public:
@@ -23,7 +35,8 @@ class Tally {
 
   /// Errors: errc::ledger_overflow.
   [[nodiscard]] Result<void> add(const std::string& chip,
-                                 std::span<const ledger::UsageRecord> records);
+                                 std::span<const ledger::UsageRecord> records,
+                                 std::span<const ActivityInterval> activity = {});
 
   /// Errors: errc::ledger_overflow.
   [[nodiscard]] Result<Statement> finish() &&;
