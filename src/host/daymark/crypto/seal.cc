@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "daymark/crypto/errors.h"
+#include "daymark/crypto/series_seal.h"
 #include "daymark/crypto/sodium_internal.h"
 
 namespace daymark::crypto {
@@ -46,16 +47,28 @@ Result<std::vector<Byte>> open_box(ByteView box, const ByteArray<key_size>& key)
   return out;
 }
 
+std::vector<Byte> make_box(ByteView content, const ByteArray<key_size>& key, Random& random) {
+  std::vector<Byte> out(nonce_size + tag_size + content.size());
+  random.fill(std::span(out).first(nonce_size));
+  crypto_secretbox_easy(out.data() + nonce_size, content.data(), content.size(), out.data(),
+                        key.data());
+  return out;
+}
+
+bool open_key(ByteView sealed, const ExchangePublicKey& mine, const ExchangeSecretKey& secret,
+              ByteArray<key_size>& out) {
+  return sealed.size() == sealed_key_size &&
+         crypto_box_seal_open(out.data(), sealed.data(), sealed.size(), mine.bytes.data(),
+                              secret.bytes.data()) == 0;
+}
+
 }  // namespace
 
 Sealed seal(ByteView content, std::span<const ExchangePublicKey> readers, Random& random) {
   internal::ready_sodium();
   Sealed out;
   auto key = random.draw<key_size>();
-  out.box.resize(nonce_size + tag_size + content.size());
-  random.fill(std::span(out.box).first(nonce_size));
-  crypto_secretbox_easy(out.box.data() + nonce_size, content.data(), content.size(), out.box.data(),
-                        key.data());
+  out.box = make_box(content, key, random);
   for (const ExchangePublicKey& reader : readers) {
     out.keys.push_back(seal_key(key, reader, random));
   }
@@ -67,14 +80,35 @@ Result<std::vector<Byte>> open(const Sealed& sealed, const ExchangeSecretKey& ke
   const ExchangePublicKey mine = x25519_public(key);
   ByteArray<key_size> content_key{};
   const bool found = std::ranges::any_of(sealed.keys, [&](const std::vector<Byte>& candidate) {
-    return candidate.size() == sealed_key_size &&
-           crypto_box_seal_open(content_key.data(), candidate.data(), candidate.size(),
-                                mine.bytes.data(), key.bytes.data()) == 0;
+    return open_key(candidate, mine, key, content_key);
   });
   if (!found) return fail(errc::seal_not_opened, field::seal);
   auto content = open_box(sealed.box, content_key);
   erase(content_key);
   return content;
+}
+
+SeriesSealer::SeriesSealer(const ExchangePublicKey& reader, Random& random)
+    : reader_(reader), key_(random.draw<key_size>()) {
+  internal::ready_sodium();
+  sealed_key_ = seal_key(key_, reader, random);
+}
+
+Sealed SeriesSealer::seal(ByteView content, Random& random) const {
+  return {make_box(content, key_, random), {sealed_key_}};
+}
+
+Result<std::vector<Byte>> SeriesOpener::open(ByteView sealed_key, ByteView box) {
+  constexpr std::size_t keys_max = 65'536;
+  const Digest id = sha256(sealed_key);
+  if (const auto known = keys_.find(id); known != keys_.end()) return open_box(box, known->second);
+  ByteArray<key_size> key{};
+  const bool found = std::ranges::any_of(readers_, [&](const ExchangeSecretKey& reader) {
+    return open_key(sealed_key, x25519_public(reader), reader, key);
+  });
+  if (!found) return fail(errc::seal_not_opened, field::seal);
+  if (keys_.size() == keys_max) keys_.clear();
+  return open_box(box, keys_[id] = key);
 }
 
 }  // namespace daymark::crypto

@@ -1,0 +1,257 @@
+#include "daymark/usage/billing/proof_verifier.h"
+
+#include <set>
+
+#include <fmt/format.h>
+
+#include "daymark/base/text.h"
+#include "daymark/bundle/charters.h"
+#include "daymark/cbor/errors.h"
+#include "daymark/ledger/errors.h"
+#include "daymark/order/errors.h"
+#include "daymark/order/named.h"
+#include "daymark/order/proven.h"
+#include "daymark/order/voucher.h"
+#include "daymark/usage/accounting_errors.h"
+#include "daymark/usage/billing/commitment.h"
+#include "daymark/usage/billing/proof_writer.h"
+#include "daymark/usage/billing/statement_tally_internal.h"
+
+namespace daymark::billing {
+
+namespace {
+
+/// The witnesses' clocks may be this far from the authority's.
+constexpr Millis witness_tolerance = minutes(5);
+
+/// The fleet's proof hides nothing. An account's shows the shares of its own jobs, and no others.
+bool shows_what_it_should(const Hours& hours, std::span<const Label> labels,
+                          const std::optional<std::string>& account) {
+  const auto is_right = [&](const Share& share) {
+    return account ? share.hidden || share.job != 0 : !share.hidden;
+  };
+  const auto is_right_hour = [&](const Hour& hour) {
+    return (account || !hour.hidden) && std::ranges::all_of(hour.shares, is_right);
+  };
+  const auto is_own = [&](const Label& label) { return !account || label.account == *account; };
+  return std::ranges::all_of(hours, is_right_hour) && std::ranges::all_of(labels, is_own);
+}
+
+/// Each day is signed by the GPU, or has its hash in the next day's head.
+Outcome<std::vector<HashedHead>> verify_heads(const ProofGpu& gpu, const Member& member) {
+  const ChipId chip = crypto::chip_id(member.key);
+  std::vector<HashedHead> out;
+  for (const ProofDay& day : gpu.days) {
+    DAYMARK_TRY(HashedHead head, about(parse_head(day.head),
+                                       fmt::format("{}, day {}", name_of(member), out.size() + 1)));
+    if (head.head.chip != chip)
+      return refuse(errc::usage_proof_chip, name_of(member, head.head.day));
+    if (!out.empty() && head.head.day <= out.back().head.day)
+      return refuse(errc::usage_proof_order, name_of(member, head.head.day));
+    out.push_back(std::move(head));
+  }
+  for (std::size_t i = out.size(); i-- > 0;) {
+    const ByteView attestation = gpu.days[i].attestation;
+    const bool is_linked = i + 1 < out.size() && out[i + 1].head.previous == out[i].hash;
+    Result<void> verified =
+        is_linked == attestation.empty() ? ok() : fail(errc::ledger_not_counted);
+    if (verified && !is_linked)
+      verified = verify_summary_signature(attestation, out[i].hash, member.key);
+    if (!verified)
+      return std::unexpected(Failure(verified.error(), name_of(member, out[i].head.day)));
+  }
+  return out;
+}
+
+}  // namespace
+
+class ProofVerifier::State {
+ public:
+  explicit State(StatementRequest request) : request_(std::move(request)) {}
+
+  Outcome<void> add(const ProofItem& item) {
+    const bool is_header = std::holds_alternative<ProofHeader>(item);
+    if (is_finished_ || is_header == tally_.has_value())
+      return refuse(errc::usage_proof_form, "the order of the items");
+    return std::visit([this](const auto& content) { return take(content); }, item);
+  }
+
+  Outcome<Statement> finish() {
+    if (!is_finished_) return refuse(errc::cbor_truncated, "the end of the proof");
+    tally_->finish();
+    return std::move(out_);
+  }
+
+ private:
+  Outcome<void> take(const ProofHeader& header) {
+    DAYMARK_TRY(out_.scope, about(parse_scope(header.scope), "the period"));
+    DAYMARK_CHECK(about(verify_charters(header.charters), "the fleet's charters"));
+    if (header.account && (header.account->empty() || !is_safe_text(*header.account)))
+      return refuse(errc::usage_proof_form, "the account");
+    out_.account = header.account;
+    tally_.emplace(request_, out_);
+    return {};
+  }
+
+  Result<void> verify_charters(ByteView encoded) {
+    DAYMARK_TRY(CharterLine line, parse_charter_line(encoded));
+    DAYMARK_TRY(out_.charters.emplace_back(), charters_.add(std::move(line.first)));
+    for (const governor::OrderParts& amendment : line.amendments) {
+      DAYMARK_TRY(const order::ProvenOrder proven,
+                  order::prove_order(amendment.view(), newest_charter(), *scratch_));
+      if (proven.order().kind != order::OrderKind::amend) return fail(errc::order_kind);
+      DAYMARK_TRY(const ByteView next,
+                  order::named_charter(order::OrderKind::amend, proven.content()));
+      DAYMARK_TRY(out_.charters.emplace_back(), charters_.add({next.begin(), next.end()}));
+    }
+    out_.fleet_name = sanitise(newest_charter().name);
+    out_.is_trial = newest_charter().trial;
+    return ok();
+  }
+
+  [[nodiscard]] const order::Charter& newest_charter() const {
+    return *charters_.find(out_.charters.back());
+  }
+
+  Result<order::ProvenOrder> prove(const governor::OrderParts& parts) {
+    DAYMARK_TRY(const order::SignedOrder read, order::parse_signed_order(parts.envelope));
+    const order::Charter* const charter = charters_.find(read.order.charter);
+    if (charter == nullptr) return fail(errc::order_charter);
+    return order::prove_any(parts.view(), *charter, *scratch_);
+  }
+
+  Result<void> verify_enrolment(const governor::OrderParts& parts, const Member& member) {
+    DAYMARK_TRY(const order::ProvenOrder proven, prove(parts));
+    if (proven.order().kind != order::OrderKind::enrol) return fail(errc::order_kind);
+    DAYMARK_TRY(const order::EnrolContent content, order::parse_enrol(proven.content()));
+    DAYMARK_TRY(const order::ChipLabel label, order::parse_chip_label(content.voucher));
+    const bool is_same = content.chip == member.key && label.model == member.model &&
+                         proven.logged_at() == member.joined;
+    return is_same ? ok() : fail(errc::order_content);
+  }
+
+  Result<void> verify_departure(const governor::OrderParts& parts, const Member& member) {
+    DAYMARK_TRY(const order::ProvenOrder proven, prove(parts));
+    const order::OrderKind kind = proven.order().kind;
+    if (kind != order::OrderKind::release && kind != order::OrderKind::transfer)
+      return fail(errc::order_kind);
+    DAYMARK_TRY(const auto targets, order::named_targets(kind, proven.content()));
+    const bool is_named =
+        std::ranges::count(targets, crypto::chip_id(member.key), &order::Target::chip) != 0;
+    const UnixMillis left =
+        kind == order::OrderKind::release ? proven.logged_at() : proven.binds_at();
+    return is_named && left == member.left ? ok() : fail(errc::order_content);
+  }
+
+  /// PROTOCOL §15.1.
+  Outcome<Member> verify_member(ByteView encoded) {
+    DAYMARK_TRY(Member out,
+                about(parse_member(encoded), fmt::format("GPU number {}", head_.gpus() + 1)));
+    if (!seen_.insert(out.key).second)
+      return refuse(errc::usage_proof_form, name_of(out), "It is listed twice.");
+    if (out.enrolment)
+      DAYMARK_CHECK(
+          about(verify_enrolment(*out.enrolment, out), "the enrolment of " + name_of(out)));
+    if (out.departure)
+      DAYMARK_CHECK(
+          about(verify_departure(*out.departure, out), "the departure of " + name_of(out)));
+    if (!out.enrolment || (out.left != UnixMillis{} && !out.departure)) ++out_.gpus_without_orders;
+    return out;
+  }
+
+  Result<std::pair<Hours, HashedLabels>> verify_day(const ProofDay& day,
+                                                    const SummaryHead& head) const {
+    DAYMARK_TRY(HashedLabels labels, parse_labels(day.labels));
+    DAYMARK_TRY(Hours hours, parse_hours(day.hours, head.day, labels.labels.size()));
+    DAYMARK_CHECK(check_hours(head, hours, labels.hashes));
+    if (!shows_what_it_should(hours, labels.labels, out_.account))
+      return fail(errc::usage_proof_form);
+    return std::pair(std::move(hours), std::move(labels));
+  }
+
+  Outcome<void> take(const ProofGpu& gpu) {
+    DAYMARK_TRY(const Member member, verify_member(gpu.member));
+    DAYMARK_TRY(const std::vector<HashedHead> heads, verify_heads(gpu, member));
+    head_.add(gpu_hash(gpu.member, heads));
+    shown_.add(coverage_of(member, heads, out_.scope.range()));
+    tally_->begin_gpu(member, heads);
+    for (std::size_t i = 0; i < heads.size(); ++i) {
+      const SummaryHead& head = heads[i].head;
+      const bool is_needed =
+          !out_.account &&
+          !range_of_day(head.day).within(member.in_fleet(out_.scope.range())).empty();
+      if (!is_needed && gpu.days[i].labels.empty() && gpu.days[i].hours.empty()) continue;
+      const auto day = verify_day(gpu.days[i], head);
+      if (!day) return std::unexpected(Failure(day.error(), name_of(member, head.day)));
+      DAYMARK_CHECK(tally_->add_day(day->first, day->second.labels));
+    }
+    return {};
+  }
+
+  Outcome<void> take(const HiddenGpu& gpu) {
+    if (!out_.account)
+      return refuse(errc::usage_proof_form, fmt::format("GPU number {}", head_.gpus() + 1));
+    head_.add(gpu.hash);
+    return {};
+  }
+
+  Outcome<void> take(const ProofTrailer& trailer) {
+    DAYMARK_TRY(out_.fleet, about(parse_coverage(trailer.coverage), "the fleet's totals"));
+    if (out_.fleet.gpus != head_.gpus() || (!out_.account && out_.fleet != shown_))
+      return refuse(errc::ledger_not_counted, "the fleet's totals");
+    out_.root = head_.root(out_.charters.front(), out_.scope, out_.fleet);
+    DAYMARK_CHECK(about(verify_logged(trailer.log_proof), "the log's commitment"));
+    is_finished_ = true;
+    return {};
+  }
+
+  /// The commitment names the first charter, so the newest one vouches for the whole line.
+  Result<void> verify_logged(std::string_view log_proof) {
+    const order::Charter& charter = newest_charter();
+    const std::vector<Byte> entry =
+        print_commitment({charter.fleet, out_.scope.range(), out_.root});
+    DAYMARK_TRY(const tlog::LoggedEntry logged, verify_committed(entry, log_proof, charter));
+    if (logged.logged_at() + witness_tolerance < out_.scope.until)
+      return fail(errc::ledger_interval);
+    out_.log_index = logged.index();
+    out_.logged_at = logged.logged_at();
+    return ok();
+  }
+
+  StatementRequest request_;
+  Statement out_;
+  std::optional<StatementTally> tally_;  ///< It exists once the header has been read.
+  bundle::Charters charters_;
+  std::unique_ptr<order::ProofScratch> scratch_ = std::make_unique<order::ProofScratch>();
+  std::set<crypto::PublicKey> seen_;
+  LedgerHead head_;
+  Coverage shown_;
+  bool is_finished_ = false;
+};
+
+ProofVerifier::ProofVerifier(StatementRequest request)
+    : state_(std::make_unique<State>(std::move(request))) {}
+
+ProofVerifier::~ProofVerifier() = default;
+
+Outcome<void> ProofVerifier::add(const ProofItem& item) {
+  return state_->add(item);
+}
+
+Outcome<ProvenStatement> ProofVerifier::finish() {
+  DAYMARK_TRY(Statement statement, state_->finish());
+  return ProvenStatement(std::move(statement));
+}
+
+Outcome<ProvenStatement> verify_proof_items(std::istream& input, StatementRequest request) {
+  ProofVerifier verifier(std::move(request));
+  std::vector<Byte> buffer;
+  for (std::size_t number = 1;; ++number) {
+    const Result<std::optional<ProofItem>> item = read_item(input, buffer);
+    if (!item) return std::unexpected(Failure(item.error(), fmt::format("item {}", number)));
+    if (!*item) return verifier.finish();
+    DAYMARK_CHECK(verifier.add(**item));
+  }
+}
+
+}  // namespace daymark::billing

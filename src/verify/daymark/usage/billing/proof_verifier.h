@@ -1,0 +1,54 @@
+// Verifies the proof of a statement offline, and computes the statement from it.
+#pragma once
+
+#include <istream>
+#include <memory>
+
+#include "daymark/usage/billing/proof_format.h"
+#include "daymark/usage/billing/statement.h"
+
+namespace daymark::billing {
+
+/// A statement whose every figure a GPU has signed and the fleet's log has committed to. Whose
+/// fleet that is remains the reader's question: compare Statement::charters with a trusted
+/// fingerprint.
+class ProvenStatement {
+ public:
+  [[nodiscard]] const Statement& statement() const { return statement_; }
+
+ private:
+  friend class ProofVerifier;
+
+  explicit ProvenStatement(Statement statement) : statement_(std::move(statement)) {}
+
+  Statement statement_;
+};
+
+/// The subject of each error names the part of the proof, such as "node1/gpu0 on 2027-03-02". The
+/// errors of PriceList::price_of are passed on as they are. Not thread-safe.
+class ProofVerifier {
+ public:
+  explicit ProofVerifier(StatementRequest request);
+  ProofVerifier(const ProofVerifier&) = delete;
+  ProofVerifier& operator=(const ProofVerifier&) = delete;
+  ProofVerifier(ProofVerifier&&) = delete;
+  ProofVerifier& operator=(ProofVerifier&&) = delete;
+  ~ProofVerifier();
+
+  /// Takes the items in the order of the file. Nothing may follow an error.
+  [[nodiscard]] Outcome<void> add(const ProofItem& item);
+
+  [[nodiscard]] Outcome<ProvenStatement> finish();
+
+ private:
+  class State;
+
+  std::unique_ptr<State> state_;
+};
+
+/// Verifies the items of a file whose `proof_magic` has been read. Errors: as for ProofVerifier,
+/// and those of read_item.
+[[nodiscard]] Outcome<ProvenStatement> verify_proof_items(std::istream& input,
+                                                          StatementRequest request);
+
+}  // namespace daymark::billing

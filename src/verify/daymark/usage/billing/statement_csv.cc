@@ -1,0 +1,143 @@
+// Statements for spreadsheets and billing systems.
+#include <cmath>
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/csv_cell.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/time.h"
+#include "daymark/usage/billing/statement.h"
+
+namespace daymark::billing {
+
+namespace {
+
+using CsvRow = std::vector<std::pair<std::string_view, std::string>>;
+
+/// Appends the row's names or its cells.
+void add_csv_row(const CsvRow& row, bool as_heading, std::string& out) {
+  for (const auto& [name, cell] : row)
+    out.append(as_heading ? name : cell).push_back(',');
+  out.back() = '\r';
+  out += '\n';
+}
+
+std::string decimal_cell(bool is_known, double value) {
+  return is_known ? fmt::format("{:.4f}", value) : "";
+}
+
+CsvRow statement_row(const Statement& statement, const Table& table, const Line& line) {
+  const Period& period = statement.scope.period;
+  CsvRow out{{"first_day", period.date_of(0)},
+             {"last_day", period.date_of(period.days() - 1)},
+             {"time_zone", csv_cell(period.zone)},
+             {"complete", statement.is_complete() ? "true" : "false"},
+             {"state", std::string(name_of(line.state))}};
+  for (std::size_t i = 0; i < table.columns.size(); ++i)
+    out.emplace_back(name_of(table.columns[i]), csv_cell(line.names[i]));
+  const Use& use = line.use;
+  const bool is_known = use.activity.known != Millis{};
+  const bool is_metered = line.state != State::unmetered;
+  out.insert(out.end(), {{"gpu_hours", decimal_cell(true, usage::hours_in(use.held))},
+                         {"idle_hours", decimal_cell(is_known, usage::hours_in(use.activity.idle))},
+                         {"utilisation", decimal_cell(is_known, use.activity.mean())},
+                         {"kwh", decimal_cell(is_metered, static_cast<double>(use.joules) / 3.6e6)},
+                         {"tera_operations_low", is_metered ? std::to_string(use.ops_low) : ""},
+                         {"tera_operations_high", is_metered ? std::to_string(use.ops_high) : ""}});
+  if (!statement.currency) return out;
+  out.emplace_back("cost", fmt::format("{:.2f}", std::round(line.cost * 100) / 100));
+  out.emplace_back("currency", *statement.currency);
+  return out;
+}
+
+/// FOCUS wants whole seconds in UTC.
+std::string focus_time(UnixMillis time) {
+  return to_rfc3339({time.value / 1000 * 1000});
+}
+
+/// An empty cell is null. There are no discounts, so all four costs are the same.
+CsvRow focus_row(const Statement& statement, const Table& table, const Line& line, double price) {
+  std::map<Column, std::string> names;
+  nlohmann::ordered_json tags = nlohmann::ordered_json::object();
+  for (std::size_t i = 0; i < table.columns.size(); ++i) {
+    names[table.columns[i]] = line.names[i];
+    if (!line.names[i].empty()) tags[std::string(name_of(table.columns[i]))] = line.names[i];
+  }
+  const std::string account =
+      csv_cell(names[Column::account].empty() ? "(unknown)" : names[Column::account]);
+  const std::string model = csv_cell(names[Column::model]);
+  const std::string provider = csv_cell(statement.fleet_name);
+  const std::string hours = fmt::format("{:.9f}", usage::hours_in(line.use.held));
+  const std::string cost = fmt::format("{:.9f}", line.cost);
+  const std::string unit_price = fmt::format("{:.9f}", price);
+  const TimeRange period = statement.scope.period.range();
+  return {{"BilledCost", cost},
+          {"BillingAccountId", account},
+          {"BillingAccountName", account},
+          {"BillingCurrency", statement.currency.value_or("")},
+          {"BillingPeriodEnd", focus_time(period.end)},
+          {"BillingPeriodStart", focus_time(period.start)},
+          {"ChargeCategory", "Usage"},
+          {"ChargeClass", ""},
+          {"ChargeDescription", csv_cell("Allocated GPU hours on " + names[Column::model])},
+          {"ChargeFrequency", "Usage-Based"},
+          {"ChargePeriodEnd", focus_time(statement.scope.until)},
+          {"ChargePeriodStart", focus_time(period.start)},
+          {"ConsumedQuantity", hours},
+          {"ConsumedUnit", "GPU-Hours"},
+          {"ContractedCost", cost},
+          {"ContractedUnitPrice", unit_price},
+          {"EffectiveCost", cost},
+          {"InvoiceIssuerName", provider},
+          {"ListCost", cost},
+          {"ListUnitPrice", unit_price},
+          {"PricingCategory", "Standard"},
+          {"PricingQuantity", hours},
+          {"PricingUnit", "GPU-Hours"},
+          {"ProviderName", provider},
+          {"PublisherName", provider},
+          {"ServiceCategory", "Compute"},
+          {"ServiceName", "GPU time"},
+          {"ServiceSubcategory", "Other (Compute)"},
+          {"SkuId", model},
+          {"SkuPriceId", csv_cell(fmt::format("{} at {}", names[Column::model], price))},
+          {"Tags", csv_cell(tags.dump())},
+          {"x_Complete", statement.is_complete() ? "true" : "false"},
+          {"x_LedgerHead", to_hex(statement.root)}};
+}
+
+Line empty_line(const Table& table) {
+  return {State::allocated, std::vector<std::string>(table.columns.size()), {}};
+}
+
+}  // namespace
+
+std::string to_csv(const Statement& statement) {
+  const Table& table = statement.tables.front();
+  std::string out;
+  add_csv_row(statement_row(statement, table, empty_line(table)), true, out);
+  for (const Line& line : table.lines)
+    add_csv_row(statement_row(statement, table, line), false, out);
+  return out;
+}
+
+std::vector<Column> focus_columns(std::vector<Column> columns) {
+  std::erase_if(columns, [](Column one) { return one == Column::account || one == Column::model; });
+  columns.insert(columns.begin(), {Column::account, Column::model});
+  return columns;
+}
+
+std::string to_focus(const Statement& statement, const Table& table, const PriceList& prices) {
+  std::string out;
+  add_csv_row(focus_row(statement, table, empty_line(table), 0), true, out);
+  for (const Line& line : table.lines) {
+    if (line.state != State::allocated) continue;
+    add_csv_row(focus_row(statement, table, line, prices.price_of(line.names[1]).value_or(0)),
+                false, out);
+  }
+  return out;
+}
+
+}  // namespace daymark::billing
