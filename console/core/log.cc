@@ -8,6 +8,7 @@
 #include "daymark/order/finding.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/tiles.h"
+#include "daymark/usage/billing/commitment.h"
 
 namespace daymark::console {
 
@@ -83,7 +84,10 @@ Result<void> judge_finding(const Session& session, ByteView entry, Json& out) {
 Result<void> judge_entry(Session& session, ByteView entry, Json& out) {
   if (order::is_appeal_entry(entry)) return judge_appeal(session, entry, out);
   if (order::is_finding_entry(entry)) return judge_finding(session, entry, out);
-  return judge_order(session, entry, out);
+  if (!billing::parse_commitment(entry)) return judge_order(session, entry, out);
+  // A commitment to the usage ledger orders nothing, so it needs no signature.
+  out["kind"] = "usage";
+  return ok();
 }
 
 /// An entry bundle and its width.

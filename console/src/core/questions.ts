@@ -147,7 +147,7 @@ export interface Head extends TreeHead {
 
 /** The public part of an entry of the log. */
 export interface Entry extends Partial<Refused> {
-  kind: OrderKind | 'appeal' | 'finding' | 'unreadable';
+  kind: OrderKind | 'appeal' | 'finding' | 'usage' | 'unreadable';
   /** The order that it is, or appeals against. */
   order: string;
   issued: number;

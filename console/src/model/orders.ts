@@ -5,7 +5,7 @@ import { Unreachable } from './api';
 import type { Law } from './law';
 import type { LogEntry } from './log';
 
-const routine = ['enrol', 'license', 'finding', 'unreadable'];
+const routine = ['enrol', 'license', 'finding', 'usage', 'unreadable'];
 const retryAfter = 10 * second;
 
 export class OrderBook {

@@ -15,7 +15,7 @@ import { useSnapshot, useTask } from '../parts/hooks';
 import { type Column, List } from '../parts/list';
 import { partyText, say } from '../words/language';
 
-const kinds = [...orderKinds, 'appeal', 'finding', 'unreadable'] as const;
+const kinds = [...orderKinds, 'appeal', 'finding', 'usage', 'unreadable'] as const;
 const verdicts = ['lawful', 'unlawful', 'unjudged'] as const;
 const noteSizeMax = 32768;
 

@@ -40,6 +40,7 @@ export const terms = {
   'kind.release': ['Release', '解除治理', '解除治理'],
   'kind.appeal': ['Appeal', '申诉', '申訴'],
   'kind.finding': ['Finding', '认定', '認定'],
+  'kind.usage': ['Usage statement', '用量对账单', '用量對帳單'],
   'kind.unreadable': ['Unreadable', '无法读取', '無法讀取'],
 
   'standing.unprovisioned': ['not enrolled', '未登记', '未登記'],

@@ -20,7 +20,7 @@ daymark_library(authority
     postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
     forecast/batch_summary.cc forecast/forecast.cc forecast/order_events.cc forecast/recent_batches.cc
     forecast/references.cc forecast/routes.cc
-    metering/collector.cc metering/history.cc metering/tally.cc routes_usage.cc
+    metering/collector.cc metering/history.cc metering/members.cc metering/routes.cc metering/summaries.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
     answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc
@@ -33,7 +33,7 @@ daymark_library(authority
     forecast/forecast_test.cc metering/collector_test.cc
   POSTGRES_TESTS */postgres LeafRows.* LeaseTest.* LogFiles.Every* LogFiles.ALog* LogFilesAgree.* MoveTest.* ReplicaTest.* Schema.*
     ProposalsInPostgres.* RecordsAgree.* SharedRequests.* SharedRequestsAgree.*
-  TEST_DEPENDS daymark_governor_testing daymark::locate OpenSSL::SSL
+  TEST_DEPENDS daymark_governor_testing daymark::locate daymark::usage_billing OpenSSL::SSL
   DEPENDS daymark::base daymark::crypto daymark::cbor daymark::tlog daymark::order daymark::governor
     daymark::net daymark::store daymark::lanes
-  PRIVATE_DEPENDS daymark::entitlement nlohmann_json::nlohmann_json)
+  PRIVATE_DEPENDS daymark::entitlement daymark::usage_billing nlohmann_json::nlohmann_json)

@@ -20,6 +20,8 @@
 #include "daymark/order/finding_testing.h"
 #include "daymark/ranging/receipt_batch.h"
 #include "daymark/store/errors.h"
+#include "daymark/usage/billing/collection.h"
+#include "daymark/usage/billing/ledger_head.h"
 
 namespace daymark::authority {
 namespace {
@@ -386,6 +388,34 @@ TEST_F(LimitsTest, AskingForConsequencesTwiceStoresNothing) {
   EXPECT_EQ(fleet.office.records->orders()->size(), before);
 }
 
+TEST_F(LimitsTest, OnlyTheOwnersLatestCollectionSettingIsStored) {
+  const order::testing::World& world = fleet.office.world;
+  const auto setting = [&](const char* party, UnixMillis issued) {
+    crypto::SecretSigner signer(world.party(party).key.sign);
+    return text(billing::sign_collection({world.charter().fleet, issued, {}}, signer).value());
+  };
+  post_twice("/usage/collection", agent, setting("owner", world.now));
+  const auto status = [&](const std::string& body) {
+    return ask("POST", "/usage/collection", operators, body).status;
+  };
+  EXPECT_EQ(status(setting("owner", world.now - seconds(1))), 409U);
+  EXPECT_NE(status(setting("authority", world.now + seconds(1))), 200U);
+  EXPECT_EQ(ask("GET", "/usage/collection", agent).body, setting("owner", world.now));
+}
+
+TEST_F(LimitsTest, AUsageHeadIsLoggedOnceAndOnlyIfTheAuthorityComputedIt) {
+  const billing::Day yesterday = billing::day_of(fleet.office.world.now) - 1;
+  const billing::Period period =
+      billing::period_of({yesterday, yesterday}, "UTC", [](UnixMillis) { return Millis{}; });
+  const std::string scope = text(billing::print_scope({period, period.range().end}));
+  post_twice("/usage/summaries", operators, scope);
+  post_twice("/usage/heads", operators, scope);
+  std::string entry = ask("POST", "/usage/heads", operators, scope).body;
+  post_twice("/usage/commitments", operators, entry);
+  ++entry.back();
+  EXPECT_EQ(ask("POST", "/usage/commitments", operators, entry).status, 404U);
+}
+
 TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
   const std::set<std::string_view> tested{"/orders",
                                           "/consequences",
@@ -415,6 +445,10 @@ TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
                                           "/retirements",
                                           "/geofences",
                                           "/sync",
+                                          "/usage/collection",
+                                          "/usage/summaries",
+                                          "/usage/heads",
+                                          "/usage/commitments",
                                           "/admissions/group"};
   for (const Route& route : routes())
     EXPECT_EQ(route.method == "POST", tested.contains(route.pattern) && route.method != "GET")

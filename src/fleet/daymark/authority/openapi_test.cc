@@ -26,6 +26,8 @@
 #include "daymark/order/finding_testing.h"
 #include "daymark/order/geofence.h"
 #include "daymark/ranging/receipt_batch.h"
+#include "daymark/usage/billing/collection.h"
+#include "daymark/usage/billing/ledger_head.h"
 
 namespace daymark::authority {
 namespace {
@@ -277,6 +279,19 @@ class AnswersTest : public OpenApiTest {
     add_geofence();
   }
 
+  void add_usage_bodies() {
+    const order::testing::World& world = fleet.office.world;
+    crypto::SecretSigner owner(world.party("owner").key.sign);
+    const billing::Day yesterday = billing::day_of(world.now) - 1;
+    const billing::Period period =
+        billing::period_of({yesterday, yesterday}, "UTC", [](UnixMillis) { return Millis{}; });
+    bodies["/usage/collection"] =
+        text(billing::sign_collection({world.charter().fleet, world.now, {}}, owner).value());
+    bodies["/usage/summaries"] = bodies["/usage/heads"] =
+        text(billing::print_scope({period, period.range().end}));
+    bodies["/usage/commitments"] = ask("post", "/usage/heads", known, bodies["/usage/heads"]).body;
+  }
+
   /// A logged amendment, a proposal, its decline, and a refusal of the licence draft.
   void add_signing_bodies() {
     order::testing::World& world = fleet.office.world;
@@ -314,6 +329,7 @@ class AnswersTest : public OpenApiTest {
   }
 
   void add_operation_bodies() {
+    add_usage_bodies();
     const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
     ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
     const auto notice = order::testing::notice_about(fleet.office.world, device.chip.id);

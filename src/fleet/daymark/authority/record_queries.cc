@@ -364,6 +364,15 @@ Outcome<std::vector<Document>> RecordQueries::documents_among(DocumentKind kind,
   return out;
 }
 
+Outcome<std::vector<Document>> RecordQueries::documents_in(const DocumentRange& range) {
+  return list<Document>(
+      "SELECT kind, chip, subject, body, received FROM documents "
+      "WHERE kind = $1 AND chip = $2 AND subject BETWEEN $3 AND $4 ORDER BY subject LIMIT $5",
+      {static_cast<int>(range.kind), range.chip.view(), ByteView(range.first), ByteView(range.last),
+       bounded(range.limit)},
+      read_document);
+}
+
 Outcome<std::uint64_t> RecordQueries::appeal_count() {
   return counted("SELECT max(number) FROM appeals");
 }

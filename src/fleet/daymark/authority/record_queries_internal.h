@@ -49,6 +49,7 @@ class RecordQueries : public Records {
   Outcome<std::vector<HeldChip>> chips_among(std::span<const ChipId> ids) final;
   Outcome<std::vector<Document>> documents_among(DocumentKind kind,
                                                  std::span<const ChipId> ids) final;
+  Outcome<std::vector<Document>> documents_in(const DocumentRange& range) final;
   Outcome<std::uint64_t> appeal_count() final;
 
  protected:

@@ -25,4 +25,14 @@ Outcome<std::vector<Document>> Records::documents_among(DocumentKind kind,
   return out;
 }
 
+Outcome<std::vector<Document>> Records::documents_in(const DocumentRange& range) {
+  DAYMARK_TRY(std::vector<Document> out, documents(range.kind, range.chip));
+  std::erase_if(out, [&](const Document& one) {
+    return one.subject < range.first || one.subject > range.last;
+  });
+  std::ranges::sort(out, {}, &Document::subject);
+  out.resize(std::min<std::uint64_t>(out.size(), range.limit));
+  return out;
+}
+
 }  // namespace daymark::authority

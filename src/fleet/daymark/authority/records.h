@@ -150,8 +150,12 @@ enum class DocumentKind : int {
   usage_history = 19,  ///< of no chip: the fleet's usage over time (metering/history.h)
   geofence = 20,       ///< of no chip: a fact about a geofence (geofences.h)
   carried = 21,        ///< what the GPU's enrolment carried; the subject is its charter's hash
-  batch_summary =
-      22  ///< in place of a chip, the start of a batch's root (forecast/batch_summary.h)
+  /// In place of a chip, it has the start of a batch's root (forecast/batch_summary.h).
+  batch_summary = 22,
+  usage_summary = 23,     ///< a day of a GPU's usage (metering/summaries.h); the subject is the day
+  usage_head = 24,        ///< the head of that summary alone
+  usage_collection = 25,  ///< of no chip: the owner's setting for the collection of usage
+  usage_commitment = 26   ///< of no chip: an entry that may be logged; the subject is its hash
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.
@@ -161,6 +165,15 @@ struct Document {
   std::vector<Byte> subject;
   std::vector<Byte> body;
   UnixMillis received;
+};
+
+/// Selects the documents of a kind and a chip whose subjects are from `first` to `last` inclusive.
+struct DocumentRange {
+  DocumentKind kind = DocumentKind::receipt;
+  ChipId chip;
+  std::vector<Byte> first;
+  std::vector<Byte> last;
+  std::uint64_t limit = 0;
 };
 
 /// Selects the chips that have this serial number, or an ID from `first` to `second` inclusive.
@@ -286,6 +299,9 @@ class Records {
   /// The documents of these distinct chips, in any order.
   [[nodiscard]] virtual Outcome<std::vector<Document>> documents_among(DocumentKind kind,
                                                                        std::span<const ChipId> ids);
+
+  /// Sorted by subject. The default implementation reads all documents of the kind and the chip.
+  [[nodiscard]] virtual Outcome<std::vector<Document>> documents_in(const DocumentRange& range);
 
   /// Rises with every appeal. It is 0 if the implementation does not count them.
   [[nodiscard]] virtual Outcome<std::uint64_t> appeal_count() { return 0; }

@@ -11,6 +11,7 @@
 #include "daymark/authority/errors.h"
 #include "daymark/authority/fence_terms.h"
 #include "daymark/authority/forecast/routes.h"
+#include "daymark/authority/metering/routes.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/authority/paging_internal.h"
@@ -492,6 +493,14 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/enrolments", parties | readers, survey::get_enrolments},
     {"GET", "/statements", readers, survey::get_statements},
     {"GET", "/usage", readers, survey::get_usage},
+    {"GET", "/memberships", parties | readers, metering::get_memberships},
+    {"GET", "/usage/collection", agents | parties | readers, metering::get_collection},
+    {"POST", "/usage/collection", agents | parties, metering::post_collection, statement_max,
+     leader},
+    {"GET", "/usage/charters", readers, metering::get_charters},
+    {"POST", "/usage/summaries", readers, metering::post_summaries, statement_max},
+    {"POST", "/usage/heads", operators, metering::post_head, statement_max},
+    {"POST", "/usage/commitments", operators, metering::post_commitment, statement_max, leader},
     {"GET", "/grants", Role::admin, granting::get_grants},
     {"POST", "/grants", Role::admin, granting::post_grant, statement_max},
     {"POST", "/revocations", Role::admin, granting::post_revocation, statement_max},

@@ -62,7 +62,7 @@ Outcome<net::HttpResponse> post_sync(Authority& authority, const RouteCall& call
   sync::NewsReader news(authority);
   DAYMARK_CHECK(news.refresh());
   DAYMARK_CHECK(news.read(std::array{&exchange}));
-  return joining::cbor_response(sync::print_response(exchange.response));
+  return news.response_to(exchange);
 }
 
 }  // namespace daymark::authority::statements

@@ -14,6 +14,7 @@
 #include "daymark/order/lawful.h"
 #include "daymark/order/named.h"
 #include "daymark/tlog/errors.h"
+#include "daymark/usage/billing/commitment.h"
 
 namespace daymark::monitor {
 
@@ -160,6 +161,8 @@ void FleetView::take_finding(const SeenEntry& entry) {
 }
 
 std::vector<Alarm> FleetView::take(const SeenEntry& entry) {
+  // A commitment to usage restricts nobody.
+  if (billing::parse_commitment(entry.bytes)) return {};
   if (order::is_appeal_entry(entry.bytes)) return take_appeal(entry);
   if (order::is_finding_entry(entry.bytes)) {
     take_finding(entry);

@@ -12,6 +12,7 @@
 #include "daymark/order/errors.h"
 #include "daymark/order/finding.h"
 #include "daymark/tlog/note_writer.h"
+#include "daymark/usage/billing/commitment.h"
 
 namespace daymark::authority {
 
@@ -22,6 +23,7 @@ Outcome<void> RecordRecovery::replay() {
     known_findings_.insert(finding.index);
   for (; next_.value < parts_.log.tree().size().value; ++next_.value) {
     DAYMARK_TRY(const std::vector<Byte> entry, parts_.log.entry(next_));
+    if (billing::parse_commitment(entry)) continue;
     if (order::is_appeal_entry(entry)) {
       DAYMARK_CHECK(replay_appeal(next_, entry));
     } else if (order::is_finding_entry(entry)) {

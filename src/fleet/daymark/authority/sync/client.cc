@@ -24,6 +24,13 @@ Millis parse_retry_after(const std::string& text, UnixMillis now) {
   return UnixMillis{::timegm(&date) * 1000} - now;
 }
 
+UnixMillis collection_in(const net::HttpResponse& response) {
+  const std::string_view text = net::header_of(response.headers, collection_header);
+  UnixMillis out;
+  std::from_chars(text.data(), text.data() + text.size(), out.value);
+  return out;
+}
+
 }  // namespace
 
 Millis retry_pause(unsigned failures, Millis longest, std::string_view retry_after, UnixMillis now,
@@ -122,6 +129,16 @@ void Client::set_name(const ChipId& chip, std::string_view label) {
   if (const MutexLock lock(mutex_); enter_round()) mailbox_.set_name(chip, label);
 }
 
+std::optional<Verdict> Client::post_summary(const ChipId& chip, ByteView summary) {
+  const MutexLock lock(mutex_);
+  return enter_round() ? mailbox_.post_summary(chip, summary) : std::nullopt;
+}
+
+std::optional<UnixMillis> Client::collection() const {
+  const MutexLock lock(mutex_);
+  return uses_older_routes_ ? std::nullopt : collection_;
+}
+
 Outcome<std::optional<Tag>> Client::awaited_enrolment(const ChipId& chip) {
   const MutexLock lock(mutex_);
   if (!enter_round()) return std::nullopt;
@@ -213,7 +230,10 @@ Millis Client::exchange(net::HttpConnection& connection) {
   rounds_answered_ = round;
   flushes_done_ = flushes;
   if (response) {
-    const bool has_recovered = note_state({});
+    const UnixMillis collection = collection_in(*http);
+    const bool has_setting_changed =
+        std::exchange(collection_, collection).value_or(UnixMillis{}) != collection;
+    const bool has_recovered = note_state({}) || has_setting_changed;
     const bool is_empty = response->empty();
     if (mailbox_.receive(request, *std::move(response), now) || has_recovered) ask_for_round();
     // A server that does not wait must not be asked without a pause.

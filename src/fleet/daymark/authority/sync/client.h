@@ -50,6 +50,11 @@ class Client final : public ChipServices {
                              const std::vector<std::vector<Byte>>& receipts) const override;
 
   void set_name(const ChipId& chip, std::string_view label);
+  /// As in Mailbox.
+  [[nodiscard]] std::optional<Verdict> post_summary(const ChipId& chip, ByteView summary);
+  /// The value of `collection_header` in the latest response, or 0 if it had none. It is empty
+  /// before the first response, and if the older routes must be used.
+  [[nodiscard]] std::optional<UnixMillis> collection() const;
   /// As in Mailbox. Both have no value if the older routes must be used.
   [[nodiscard]] Outcome<std::optional<Tag>> awaited_enrolment(const ChipId& chip);
   [[nodiscard]] std::optional<std::vector<Byte>> helpers() const;
@@ -97,6 +102,7 @@ class Client final : public ChipServices {
   std::uint64_t flushes_done_ DAYMARK_GUARDED_BY(mutex_) = 0;
   std::uint64_t news_count_ DAYMARK_GUARDED_BY(mutex_) = 0;
   Outcome<void> state_ DAYMARK_GUARDED_BY(mutex_);
+  std::optional<UnixMillis> collection_ DAYMARK_GUARDED_BY(mutex_);
   unsigned failures_ DAYMARK_GUARDED_BY(mutex_) = 0;
   std::stop_source hurry_ DAYMARK_GUARDED_BY(mutex_);
   std::jthread thread_;

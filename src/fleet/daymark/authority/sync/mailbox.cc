@@ -30,6 +30,10 @@ Result<Tag> tag_of_state(governor::Attestation claims) {
   return tag_of(written);
 }
 
+bool has_many(Kind kind) {
+  return kind == Kind::receipt || kind == Kind::summary;
+}
+
 Result<void> result_of(Errc error) {
   return error == Errc{} ? ok() : fail(error);
 }
@@ -54,6 +58,7 @@ Result<std::optional<governor::LeafParts>> leaf_in(const Response& response, con
 /// When an answered statement is sent again, if at all. An open request is repeated in case the
 /// authority has lost it without the host noticing.
 std::optional<Millis> repeat_period(Kind kind, const Verdict& verdict, Millis after_refusal) {
+  if (kind == Kind::summary) return std::nullopt;
   if (kind == Kind::ranging && verdict.error != errc::authority_rate) return std::nullopt;
   if (verdict.error != Errc{} || verdict.finding != Errc{}) return after_refusal;
   return kind == Kind::renewal ? std::optional(attestation_period) : std::nullopt;
@@ -101,7 +106,7 @@ Result<std::optional<governor::LeafParts>> Mailbox::leaf(const ChipId& chip) {
 
 std::vector<Mailbox::Item>::iterator Mailbox::find(Gpu& gpu, Kind kind, ByteView body) {
   return std::ranges::find_if(gpu.items, [&](const Item& item) {
-    return item.kind == kind && (kind != Kind::receipt || equal(item.body, body));
+    return item.kind == kind && (!has_many(kind) || equal(item.body, body));
   });
 }
 
@@ -164,6 +169,15 @@ Result<void> Mailbox::post_ranging(const ChipId& chip, ByteView list) {
   return result_of(put(gpu, Kind::ranging, list).verdict.error);
 }
 
+std::optional<Verdict> Mailbox::post_summary(const ChipId& chip, ByteView summary) {
+  Gpu& gpu = gpus_[chip];
+  const Item& item = put(gpu, Kind::summary, summary);
+  if (item.is_queued) return std::nullopt;
+  const Verdict out = item.verdict;
+  gpu.items.erase(find(gpu, Kind::summary, summary));
+  return out;
+}
+
 void Mailbox::set_name(const ChipId& chip, std::string_view label) {
   put(gpus_[chip], Kind::name, bytes_of(label));
 }
@@ -214,7 +228,7 @@ bool Mailbox::receive_verdict(const Statement& statement, const Verdict& verdict
   item->answered_at = now;
   const Verdict before = std::exchange(item->verdict, verdict);
   return before.error != verdict.error || before.finding != verdict.finding ||
-         (item->kind == Kind::receipt && verdict.error == Errc{});
+         (has_many(item->kind) && verdict.error == Errc{});
 }
 
 /// Null if the GPU has another charter or request than when `request` was sent.
@@ -261,7 +275,7 @@ void Mailbox::start_over() {
     gpu.attested = {};
     if (gpu.subscription) gpu.subscription->batch = 0;
     for (Item& item : gpu.items)
-      if (item.kind != Kind::ranging && item.kind != Kind::receipt) queue(item);
+      if (item.kind != Kind::ranging && !has_many(item.kind)) queue(item);
   }
 }
 

@@ -32,6 +32,8 @@ class Mailbox {
   /// Returns whether the last attestation that was sent agreed with the log.
   [[nodiscard]] Result<bool> post_attestation(ByteView attestation, UnixMillis now);
   [[nodiscard]] Result<void> post_ranging(const ChipId& chip, ByteView list);
+  /// Returns the verdict once, as soon as there is one. Post the summary again until then.
+  [[nodiscard]] std::optional<Verdict> post_summary(const ChipId& chip, ByteView summary);
   /// `label` is "host/gpu0".
   void set_name(const ChipId& chip, std::string_view label);
 
@@ -68,8 +70,9 @@ class Mailbox {
     bool wants_leaf = false;
     Result<std::vector<governor::OrderParts>> orders;
     Result<std::optional<governor::LeafParts>> leaf;
-    std::vector<Item> items;  ///< Any number of receipts, and the latest of each other kind.
-    Tag attested{};           ///< Of the claims whose change is sent at once.
+    /// Any number of receipts and summaries, and the latest of each other kind.
+    std::vector<Item> items;
+    Tag attested{};  ///< Of the claims whose change is sent at once.
     UnixMillis attested_at;
   };
 

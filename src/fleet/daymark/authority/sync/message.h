@@ -14,12 +14,16 @@ inline constexpr std::size_t statements_max = 512;
 /// Less than the minute after which many proxies and load balancers close a silent connection.
 inline constexpr Millis wait_max = seconds(55);
 
+/// A response has this header once the fleet has a setting for the collection of usage. Its value
+/// is the time at which the setting was issued, in milliseconds. Earlier releases ignore it.
+inline constexpr std::string_view collection_header = "Daymark-Usage-Collection";
+
 /// Stands for what a host has already received. It is all zeros before the first response.
 using Tag = ByteArray<16>;
 
 [[nodiscard]] Tag tag_of(ByteView content);
 
-enum class Kind : std::uint8_t { renewal = 1, attestation, receipt, ranging, name };
+enum class Kind : std::uint8_t { renewal = 1, attestation, receipt, ranging, name, summary };
 
 /// Something that a host hands in for one GPU.
 struct Statement {
@@ -49,8 +53,10 @@ struct Request {
 
 /// What became of a statement.
 struct Verdict {
-  Errc error{};    ///< 0 if the statement is stored durably.
-  Errc finding{};  ///< errc::authority_attestation_fork, or 0.
+  Errc error{};  ///< 0 if the statement is stored durably.
+  /// errc::authority_attestation_fork, errc::authority_not_found if the summary before this one is
+  /// missing, or 0.
+  Errc finding{};
 };
 
 struct OrderNews {

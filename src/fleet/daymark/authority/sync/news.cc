@@ -3,9 +3,12 @@
 #include <algorithm>
 
 #include "daymark/authority/cbor_lists.h"
+#include "daymark/authority/metering/summaries.h"
+#include "daymark/authority/routes_internal.h"
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/usage/billing/collection.h"
 
 namespace daymark::authority::sync {
 
@@ -35,6 +38,8 @@ Outcome<bool> NewsReader::refresh() {
   DAYMARK_TRY(state.chips, records.chip_count());
   DAYMARK_TRY(const auto batches, records.batches({.limit = 1}));
   DAYMARK_TRY(const auto helpers, authority_.admissions().helpers());
+  DAYMARK_TRY(const std::vector<Byte> collection, metering::stored_collection(records));
+  state.collection = billing::parse_collection(collection).value_or(billing::Collection{}).issued;
   now_ = now;
   batch_ = batches.empty() ? IssuedBatch{} : batches.front();
   helpers_ = print_byte_strings(helpers);
@@ -44,6 +49,13 @@ Outcome<bool> NewsReader::refresh() {
   if (state.appeals != state_.appeals) appeals_.clear();
   if (state.batch != state_.batch) pages_.clear();
   return std::exchange(state_, state) != state;
+}
+
+net::HttpResponse NewsReader::response_to(const Exchange& exchange) const {
+  net::HttpResponse out = joining::cbor_response(print_response(exchange.response));
+  if (collection() != UnixMillis{})
+    out.headers.push_back({std::string(collection_header), std::to_string(collection().value)});
+  return out;
 }
 
 Outcome<void> NewsReader::read(std::span<Exchange* const> exchanges) {

@@ -26,6 +26,12 @@ class NewsReader {
   /// called before the first `read`.
   [[nodiscard]] Outcome<bool> refresh();
 
+  /// When the setting for the collection of usage was issued, or 0 if there is none.
+  [[nodiscard]] UnixMillis collection() const { return state_.collection; }
+
+  /// The HTTP response for an exchange that has been read.
+  [[nodiscard]] net::HttpResponse response_to(const Exchange& exchange) const;
+
   /// Adds the news to each response.
   [[nodiscard]] Outcome<void> read(std::span<Exchange* const> exchanges);
 
@@ -37,6 +43,7 @@ class NewsReader {
     Digest charter{};
     Digest batch{};
     Tag helpers{};
+    UnixMillis collection;
 
     friend bool operator==(const FleetState&, const FleetState&) = default;
   };

@@ -20,10 +20,13 @@ constexpr Millis refresh_period = seconds(5);
 /// Bounds the size of a query, and lets the first responses leave while the rest are made.
 constexpr std::size_t hosts_at_once = 256;
 
-/// Beacon receipts cost the most to verify, and no GPU waits for them. The host sends them again.
-void postpone_round_trips(std::span<Submission> submissions) {
-  for (Submission& one : submissions)
-    if (one.kind == Kind::ranging) one.stored = refuse(errc::authority_rate, "ranging");
+/// Beacon receipts and usage summaries cost the most to verify, and no GPU waits for them. The host
+/// sends them again.
+void postpone_costly(std::span<Submission> submissions) {
+  for (Submission& one : submissions) {
+    if (one.kind == Kind::ranging || one.kind == Kind::summary)
+      one.stored = refuse(errc::authority_rate, "/sync");
+  }
 }
 
 }  // namespace
@@ -38,6 +41,7 @@ class Server::Core {
     std::stop_token hurry;
     std::vector<Submission> submissions;
     TickMillis deadline;
+    std::optional<UnixMillis> collection;  ///< NewsReader::collection() when it began to wait.
     std::optional<std::stop_callback<std::function<void()>>> on_hurry;
   };
 
@@ -143,7 +147,7 @@ class Server::Core {
     if (backlog_ > backlog_max)
       return finish(call, retry_later(Failure(errc::authority_busy, "/sync"), seconds(2)));
     call->submissions = submissions_of(call->request, call->caller);
-    if (backlog_ > backlog_with_round_trips_max) postpone_round_trips(call->submissions);
+    if (backlog_ > backlog_with_round_trips_max) postpone_costly(call->submissions);
     backlog_ += call->submissions.size();
     authority_.statements().store_then(
         call->submissions, [events = events_, call] { events->push({Event::Type::stored, call}); });
@@ -178,12 +182,13 @@ class Server::Core {
   }
 
   void answer_or_wait(const CallPointer& call) {
-    if (call->response.empty() && now_ < call->deadline && !call->hurry.stop_requested())
-      return wait(call);
+    if (!call->collection) call->collection = news_.collection();
+    const bool has_news = !call->response.empty() || call->collection != news_.collection();
+    if (!has_news && now_ < call->deadline && !call->hurry.stop_requested()) return wait(call);
     // The credential may have been revoked during the wait.
     if (!(*grants())->find(call->caller.grant))
       return fail_with(call, Failure(errc::authority_credential_unknown, "POST /sync"));
-    finish(call, joining::cbor_response(print_response(call->response)));
+    finish(call, news_.response_to(*call));
   }
 
   void wait(const CallPointer& call) {

@@ -6,6 +6,7 @@
 #include "daymark/authority/chip_directory.h"
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/host_claim.h"
+#include "daymark/authority/metering/summaries.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/authority/order_streams.h"
 #include "daymark/authority/ranging_receipts.h"
@@ -76,6 +77,9 @@ class StatementGroup {
     take_round_trips();
     for (Submission* const one : open(Kind::name))
       one->stored = take_name(*one);
+    metering::SummaryIntake summaries(stores_.records, stores_.now);
+    for (Submission* const one : open(Kind::summary))
+      one->stored = take_summary(*one, summaries);
     DAYMARK_CHECK(commit());
     return take_renewals();
   }
@@ -304,6 +308,15 @@ class StatementGroup {
     return {};
   }
 
+  Outcome<void> take_summary(Submission& one, metering::SummaryIntake& summaries) {
+    DAYMARK_TRY(const HeldChip* const gpu, enrolled(one.chip));
+    DAYMARK_TRY(const auto accepted, summaries.take(gpu->chip, one.body));
+    for (const Document& document : accepted.documents)
+      put({document.kind, document.chip, document.subject}, document.body);
+    if (accepted.lacks_previous) one.finding = errc::authority_not_found;
+    return {};
+  }
+
   static Outcome<void> check_requester(const Submission& one) {
     if (!one.caller->chip) return {};
     DAYMARK_TRY(const ChipId chip, about(requesting_chip(one.body), "request"));
@@ -354,7 +367,7 @@ std::vector<Submission> submissions_of(const Request& request, const Caller& cal
   std::set<ChipId> ranged;
   for (const Statement& one : request.statements) {
     Submission& added = out.emplace_back(Submission{one.kind, one.chip, one.body, &caller});
-    if (one.kind < Kind::renewal || one.kind > Kind::name)
+    if (one.kind < Kind::renewal || one.kind > Kind::summary)
       added.stored = refuse(errc::cbor_range, "kind");
     // Beacon receipts cost the most to verify, and all hosts wait for the same commit.
     if (one.kind == Kind::ranging && !ranged.insert(one.chip).second)

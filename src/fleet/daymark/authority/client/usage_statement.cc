@@ -1,0 +1,126 @@
+#include "daymark/authority/client/usage_statement.h"
+
+#include <filesystem>
+#include <fstream>
+
+#include "daymark/authority/errors.h"
+#include "daymark/base/staging_directory.h"
+#include "daymark/base/time.h"
+#include "daymark/usage/billing/commitment.h"
+#include "daymark/usage/billing/proof_writer.h"
+
+namespace daymark::client {
+
+namespace {
+
+constexpr std::string_view statement_body_type = "application/cbor";
+/// The authority reads every GPU's summaries for a head, and a page has at least one whole GPU.
+constexpr net::HttpLimits statement_limits{.answer_timeout = minutes(10),
+                                           .answer_max = billing::proof_item_max};
+
+/// A page is a CBOR sequence of GPUs, which ends with the next slot or null.
+Outcome<std::optional<std::uint64_t>> add_summary_page(ByteView page,
+                                                       billing::ProofWriter& writer) {
+  cbor::Reader in(page);
+  while (in.peek() == cbor::Type::array) {
+    DAYMARK_TRY(const std::size_t count, in.enter_array(billing::period_days_max + 4));
+    DAYMARK_TRY(const ByteView member, in.read_bytes(1, page.size()));
+    std::vector<ByteView> uploads;
+    while (uploads.size() + 1 < count) {
+      DAYMARK_TRY(uploads.emplace_back(), in.read_bytes(1, page.size()));
+    }
+    DAYMARK_CHECK(writer.add_gpu(member, uploads));
+  }
+  if (in.next_is_null()) return std::nullopt;
+  DAYMARK_TRY(const std::uint64_t next, in.read_unsigned());
+  return next;
+}
+
+Outcome<void> add_summaries(const authority::AuthorityClient& server, ByteView scope,
+                            billing::ProofWriter& writer) {
+  for (std::optional<std::uint64_t> after = 0; after;) {
+    DAYMARK_TRY(const std::string page,
+                server.post("/usage/summaries?after=" + std::to_string(*after), scope,
+                            statement_body_type, statement_limits));
+    DAYMARK_TRY(const std::optional<std::uint64_t> next, add_summary_page(bytes_of(page), writer));
+    if (next && *next <= *after) return refuse(errc::authority_list_endless, server.url());
+    after = next;
+  }
+  return {};
+}
+
+struct StatementStart {
+  billing::Scope scope;
+  std::vector<Byte> charters;
+};
+
+Outcome<StatementStart> start_statement(const authority::AuthorityClient& server,
+                                        const billing::Period& period) {
+  DAYMARK_TRY(const std::string body, server.get("/usage/charters"));
+  cbor::Reader in(bytes_of(body));
+  DAYMARK_CHECK(in.enter_array_of(2));
+  DAYMARK_TRY(const std::int64_t now, in.read_integer());
+  DAYMARK_TRY(const ByteView charters, in.read_bytes(1, body.size()));
+  StatementStart out{{period, std::min(UnixMillis{now / 1000 * 1000}, period.range().end)},
+                     {charters.begin(), charters.end()}};
+  if (!out.scope.range().empty()) return out;
+  return refuse(
+      errc::usage_wrong, period.date_of(0),
+      "The period has not begun. The authority's time is " + to_rfc3339(out.scope.until) + ".");
+}
+
+/// Returns nothing if the authority's summaries have changed since they were fetched.
+Outcome<std::optional<WrittenStatement>> try_statement(const authority::AuthorityClient& server,
+                                                       const StatementOrder& order,
+                                                       crypto::SeriesOpener& opener,
+                                                       const std::string& draft) {
+  DAYMARK_TRY(const StatementStart start, start_statement(server, order.period));
+  std::ofstream file(draft, std::ios::binary);
+  file << billing::proof_magic;
+  billing::ProofVerifier verifier(order.request);
+  billing::ProofWriter writer(start.scope, order.account, opener,
+                              [&](const billing::ProofItem& item) -> Outcome<void> {
+                                if (!(file << text_of(print_item(item))))
+                                  return refuse(errc::file_not_written, order.proof_file);
+                                return verifier.add(item);
+                              });
+  const std::vector<Byte> scope = print_scope(start.scope);
+  DAYMARK_CHECK(writer.begin(start.charters));
+  DAYMARK_CHECK(add_summaries(server, scope, writer));
+  DAYMARK_TRY(const std::string entry,
+              server.post("/usage/heads", scope, statement_body_type, statement_limits));
+  DAYMARK_TRY(const billing::Commitment head,
+              about(billing::parse_commitment(bytes_of(entry)), server.url()));
+  if (head.root != writer.root()) return std::nullopt;
+  DAYMARK_TRY(const std::string log_proof, server.post("/usage/commitments", bytes_of(entry),
+                                                       statement_body_type, statement_limits));
+  DAYMARK_CHECK(writer.finish(log_proof));
+  file.close();
+  if (!file) return refuse(errc::file_not_written, order.proof_file);
+  DAYMARK_TRY(billing::ProvenStatement proven, verifier.finish());
+  return WrittenStatement{std::move(proven), writer.accounts()};
+}
+
+}  // namespace
+
+Outcome<WrittenStatement> write_statement(const authority::AuthorityClient& server,
+                                          const StatementOrder& order,
+                                          crypto::SeriesOpener& opener) {
+  constexpr int attempts = 3;
+  DAYMARK_TRY(const StagingDirectory staging, StagingDirectory::make(order.proof_file));
+  const std::string draft = staging.path();
+  const authority::AuthorityClient connected = server.keeping_connection();
+  for (int attempt = 0; attempt < attempts; ++attempt) {
+    DAYMARK_TRY(std::optional<WrittenStatement> written,
+                try_statement(connected, order, opener, draft));
+    if (!written) continue;
+    std::error_code failed;
+    std::filesystem::rename(draft, order.proof_file, failed);
+    if (failed) return refuse(errc::file_not_written, order.proof_file, failed.message());
+    return *std::move(written);
+  }
+  return refuse(errc::authority_busy, server.url(),
+                "hosts are still sending summaries of this period");
+}
+
+}  // namespace daymark::client

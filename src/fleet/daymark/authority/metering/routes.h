@@ -1,0 +1,23 @@
+// The routes for collected usage and its statements (docs/spec/statements.md).
+#pragma once
+
+#include "daymark/authority/routes.h"
+
+namespace daymark::authority::metering {
+
+[[nodiscard]] Outcome<net::HttpResponse> get_memberships(Authority& authority,
+                                                         const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> get_collection(Authority& authority,
+                                                        const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_collection(Authority& authority,
+                                                         const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> get_charters(Authority& authority, const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_summaries(Authority& authority,
+                                                        const RouteCall& call);
+/// Computing a head takes seconds in a large fleet, so it is apart from logging it, which blocks
+/// orders.
+[[nodiscard]] Outcome<net::HttpResponse> post_head(Authority& authority, const RouteCall& call);
+[[nodiscard]] Outcome<net::HttpResponse> post_commitment(Authority& authority,
+                                                         const RouteCall& call);
+
+}  // namespace daymark::authority::metering
