@@ -16,6 +16,7 @@ function read_table(    line, field, files, size, at) {
     if (size < 3) continue
     size = expand_list(field[3], files)
     if (field[2] == 1) {
+      if (field[4] != "") profile_of[field[1], indexes[field[1]] + 0] = field[4]
       files_of[field[1], indexes[field[1]]++] = identifying_files(files, size)
       continue
     }
@@ -40,6 +41,10 @@ function add_devices(name, list,    numbers, size, at, files, file, added) {
       continue
     }
     split(files_of[name, numbers[at]], files, ",")
+    if ((name, numbers[at]) in profile_of && !((name, numbers[at]) in is_instance_listed)) {
+      is_instance_listed[name, numbers[at]] = 1
+      instances = instances (instances == "" ? "" : ",") files[1] "=" profile_of[name, numbers[at]]
+    }
     for (file = 1; file in files; file++) {
       if (files[file] in is_listed) continue
       is_listed[files[file]] = 1
@@ -118,6 +123,7 @@ END {
   if (has_table) others_here = min(others_here, capacity + 0)
   if (gpu_list ~ /^[!-~]+$/ && is_complete) print "SLURM_JOB_GPUS=" gpu_list
   if (devices != "" && !is_unmapped && is_complete) print "DAYMARK_DEVICES=" devices
+  if (instances != "" && !is_unmapped && is_complete) print "DAYMARK_MIG=" instances
   # Slurm reports only this node's `gpu` GRES, so assume that every node has as many.
   total = gpus * nodes + others
   # One GRES may consist of several chips.

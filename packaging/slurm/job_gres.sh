@@ -4,6 +4,7 @@
 #
 #   SLURM_JOB_GPUS      Slurm's indexes of the job's `gpu` GRES on this node
 #   DAYMARK_DEVICES     the device files of all its counted GRES on this node
+#   DAYMARK_MIG         FILE=PROFILE for each of its MIG instances on this node
 #   DAYMARK_CHIPS       its number of GPUs on all nodes
 #   DAYMARK_CHIPS_HERE  its number of GPUs on this node; missing if it could not be counted
 PATH=/usr/bin:/bin

@@ -3,7 +3,7 @@
 # SLURM_CONF and SLURMD_NODENAME. The first line identifies the running slurmd, and Slurm's records follow:
 #
 #   # PID START_TIME DIRECTORY_OF_SCONTROL
-#   NAME COUNT [FILES]
+#   NAME COUNT [FILES [MIG_PROFILE]]
 #   # mixed                              if the GPUs are of several types
 PATH=/usr/bin:/bin
 set -u
@@ -52,7 +52,8 @@ fi
 dynamic=$(tr '\0' '\n' <"/proc/$slurmd/cmdline" | sed -n '/^--conf$/ { n; p; }; s/^--conf=//p')
 if timeout -s KILL 20 "$scratch/.bin/slurmd" -G -N "$SLURMD_NODENAME" ${dynamic:+-Z --conf "$dynamic"} >"$scratch/.output" 2>&1; then
   echo "# $slurmd $(cut -d ' ' -f 22 "/proc/$slurmd/stat") ${program%/*/*}/bin"
-  sed -n 's/.*Gres Name=\([^ ]*\) .* Count=\([0-9]*\) .*File=\([^ ]*\) .*/\1 \2 \3/p; t
+  sed -n 's/.*Gres Name=gpu Type=\([^ ,]*[1-8]g\.[0-9][0-9]*gb\)[^ ]* Count=\([0-9]*\) .*File=\([^ ]*\) .*/gpu \2 \3 \1/p; t
+    s/.*Gres Name=\([^ ]*\) .* Count=\([0-9]*\) .*File=\([^ ]*\) .*/\1 \2 \3/p; t
     s/.*Gres Name=\([^ ]*\) .* Count=\([1-9][0-9]*\) .*/\1 \2/p' "$scratch/.output"
   [ "$(grep -o 'Gres Name=gpu Type=[^ ]*' "$scratch/.output" | sort -u | wc -l)" -le 1 ] || echo '# mixed'
 else

@@ -55,6 +55,9 @@ STRUCT(Utilization, nvmlUtilization_t);
 MEMBER(Utilization, gpu, nvmlUtilization_t, gpu);
 MEMBER(Utilization, memory, nvmlUtilization_t, memory);
 
+STRUCT(MigAttributes, nvmlDeviceAttributes_t);
+MEMBER(MigAttributes, compute_slices, nvmlDeviceAttributes_t, computeInstanceSliceCount);
+
 STRUCT(Memory, nvmlMemory_t);
 MEMBER(Memory, total, nvmlMemory_t, total);
 MEMBER(Memory, free, nvmlMemory_t, free);

@@ -84,11 +84,12 @@ cat >"$slurm/fake_gpus.conf" <<END
 first|$(nproc)|0-$(($(nproc) - 1))|-1,0,0|$dev/nvidia3
 second|$(nproc)|0-$(($(nproc) - 1))|0,-1,0|$dev/nvidia0
 mig|$(nproc)|0-$(($(nproc) - 1))|0,0,-1|$dev/nvidia1,$dev/nvidia-caps/nvidia-cap21,$dev/nvidia-caps/nvidia-cap22|MIG-1
-mig|$(nproc)|0-$(($(nproc) - 1))|0,0,-1|$dev/nvidia1,$dev/nvidia-caps/nvidia-cap30,$dev/nvidia-caps/nvidia-cap31|MIG-2
+nvidia_a100_3g.20gb|$(nproc)|0-$(($(nproc) - 1))|0,0,-1|$dev/nvidia1,$dev/nvidia-caps/nvidia-cap30,$dev/nvidia-caps/nvidia-cap31|MIG-2
 END
-slurm_nodes=typed slurm_gres_types=gpu slurm_gres_typed=gpu:first:1,gpu:second:1,gpu:mig:2
+slurm_nodes=typed slurm_gres_types=gpu slurm_gres_typed=gpu:first:1,gpu:second:1,gpu:mig:1,gpu:nvidia_a100_3g.20gb:1
 start
 gets typed "nvidia3 1 1" --gres=gpu:first:1
 gets typed "nvidia0 1 1" --gres=gpu:second:1
-gets typed "nvidia1 1 1" --gres=gpu:mig:2
+gets typed "nvidia1 nvidia1=nvidia_a100_3g.20gb 1" --gres=gpu:mig:1,gpu:nvidia_a100_3g.20gb:1
+gets typed "nvidia1 1 1" --gres=gpu:mig:1
 finish

@@ -476,6 +476,7 @@ Outcome<void> Agent::read_meter() {
   const auto readings = peers_.meter(state_.status.status);
   if (readings) backlog_.add(*readings, state_.status.status.clock);
   Outcome<void> kept;
+  if (readings && peers_.on_readings) kept = peers_.on_readings(backlog_.shift());
   const auto count = [&](const governor::UsageRequest& reading) -> Outcome<void> {
     if (peers_.count_usage) return peers_.count_usage(reading);
     DAYMARK_TRY(const governor::CountedUsage counted, peers_.governor->record_usage(reading));

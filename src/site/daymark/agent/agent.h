@@ -85,6 +85,8 @@ struct AgentPeers {
   std::optional<Digest> credential = {};  // NOLINT(readability-redundant-member-init)
   /// For AgentState::metering; may be empty.
   std::function<Outcome<void>()> metering = nullptr;
+  /// Called after `meter` has returned readings, with UsageBacklog::shift(). It may be empty.
+  std::function<Outcome<void>(Millis shift)> on_readings = nullptr;
 };
 
 class Agent {

@@ -15,9 +15,18 @@ Outcome<JobAccount> JobAccount::create(const usage::AccountOptions& options, Uni
 }
 
 Outcome<void> JobAccount::add(const usage::Sample& sample, const JobId& job) {
+  // A change that came too soon counts from its own sample if the next one is far away.
+  if (const auto deferred = std::exchange(deferred_, {});
+      deferred && sample.at - deferred->first.at >= shortest_job)
+    DAYMARK_CHECK(begin_job(deferred->first, deferred->second));
   DAYMARK_CHECK(accountant_.add(sample));
-  const bool is_new = job_since_ && sample.at - *job_since_ < shortest_job;
-  if (job == job_ || is_new) return {};
+  if (job == job_) return {};
+  if (!job_since_ || sample.at - *job_since_ >= shortest_job) return begin_job(sample, job);
+  deferred_.emplace(sample, job);
+  return {};
+}
+
+Outcome<void> JobAccount::begin_job(const usage::Sample& sample, const JobId& job) {
   close();
   DAYMARK_TRY(accountant_, usage::Accountant::create(options_));
   job_ = job;
@@ -34,12 +43,14 @@ void JobAccount::keep(const std::vector<usage::UsageInterval>& intervals) {
     one.use = interval.use;
     one.level = Level::host_signed;
     one.job = job_;
+    activity_.push_back({{one.start, one.end}, interval.activity});
   }
 }
 
 std::vector<governor::UsageRequest> JobAccount::take(const JobId& otherwise) {
   keep(accountant_.take_complete());
   std::vector<governor::UsageRequest> out = std::exchange(complete_, {});
+  taken_activity_ = std::exchange(activity_, {});
   for (governor::UsageRequest& one : out)
     if (one.job == JobId{}) one.job = otherwise;
   return out;

@@ -7,6 +7,7 @@
 #include "daymark/base/time.h"
 #include "daymark/governor/client.h"
 #include "daymark/usage/account.h"
+#include "daymark/usage/activity.h"
 
 namespace daymark::agent {
 
@@ -26,6 +27,11 @@ class JobAccount {
   /// counts for `otherwise`.
   [[nodiscard]] std::vector<governor::UsageRequest> take(const JobId& otherwise);
 
+  /// The utilisation during the readings that the last take() returned.
+  [[nodiscard]] const std::vector<usage::ActivityInterval>& taken_activity() const {
+    return taken_activity_;
+  }
+
   /// Completes what is under way, however short; nothing may be added afterwards.
   void close();
 
@@ -33,6 +39,8 @@ class JobAccount {
   JobAccount(const usage::AccountOptions& options, usage::Accountant accountant, UnixMillis began)
       : options_(options), accountant_(std::move(accountant)), began_(began) {}
 
+  /// `sample` must be the latest one that was added.
+  [[nodiscard]] Outcome<void> begin_job(const usage::Sample& sample, const JobId& job);
   void keep(const std::vector<usage::UsageInterval>& intervals);
 
   usage::AccountOptions options_;
@@ -40,7 +48,11 @@ class JobAccount {
   UnixMillis began_;
   JobId job_;
   std::optional<Millis> job_since_;  ///< none before the first change
+  /// The latest sample and its job, if that job has not begun because of the ten seconds.
+  std::optional<std::pair<usage::Sample, JobId>> deferred_;
   std::vector<governor::UsageRequest> complete_;
+  std::vector<usage::ActivityInterval> activity_;  ///< Of `complete_`.
+  std::vector<usage::ActivityInterval> taken_activity_;
 };
 
 }  // namespace daymark::agent

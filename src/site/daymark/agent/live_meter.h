@@ -6,6 +6,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -60,6 +61,13 @@ struct LiveMeterOptions {
   std::function<Outcome<void>()> check_not_released = nullptr;
   /// Called when LiveMeter::state() has changed to success or to another error. It may be empty.
   std::function<void(std::size_t chip, const Outcome<void>& state)> on_change = nullptr;
+  /// If this is set, it is asked for each sample's job instead of `job` and `gated_job`. `chip` is
+  /// an index into `chips`, and `number` the driver's. `driver` is null if the GPU did not answer.
+  std::function<JobId(std::size_t chip, device::Driver* driver, unsigned number)> holder = nullptr;
+  /// Called within take() with the utilisation during the readings that it returns. It may be
+  /// empty.
+  std::function<void(std::size_t chip, std::span<const usage::ActivityInterval>)> on_activity =
+      nullptr;
 };
 
 /// The latest values of a GPU.

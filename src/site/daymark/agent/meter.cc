@@ -60,21 +60,27 @@ Outcome<MeterReading> replay_meter(const ReplayMeterOptions& options, Clock& clo
   if (replay->intervals.empty()) {
     return refuse(errc::telemetry_empty, options.telemetry_file);
   }
-  return MeterReading([replay, &clock, again = options.again](const governor::Status& status)
-                          -> Outcome<std::vector<governor::UsageRequest>> {
-    const UnixMillis now = clock.now();
-    if (!replay->began) replay->began = now;
-    // A clock that was set back takes the recording with it, or nothing would be due until then.
-    if (now < replay->last_read) replay->began = *replay->began + (now - replay->last_read);
-    replay->last_read = now;
-    std::vector<governor::UsageRequest> out;
-    while (replay->is_due(now)) {
-      out.push_back(reading_of(*replay, status.job));
-      ++replay->handed_out;
-      if (again) replay->begin_anew(now);
-    }
-    return out;
-  });
+  return MeterReading(
+      [replay, &clock,
+       options](const governor::Status& status) -> Outcome<std::vector<governor::UsageRequest>> {
+        const UnixMillis now = clock.now();
+        if (!replay->began) replay->began = now;
+        // A clock that was set back takes the recording with it, or nothing would be due until
+        // then.
+        if (now < replay->last_read) replay->began = *replay->began + (now - replay->last_read);
+        replay->last_read = now;
+        std::vector<governor::UsageRequest> out;
+        while (replay->is_due(now)) {
+          out.push_back(reading_of(*replay, status.job));
+          if (options.on_activity) {
+            options.on_activity({{out.back().start, out.back().end},
+                                 replay->intervals[replay->handed_out].activity});
+          }
+          ++replay->handed_out;
+          if (options.again) replay->begin_anew(now);
+        }
+        return out;
+      });
 }
 
 }  // namespace daymark::agent

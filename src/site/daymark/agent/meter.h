@@ -4,6 +4,7 @@
 #include <string>
 
 #include "daymark/agent/agent.h"
+#include "daymark/usage/activity.h"
 
 namespace daymark::agent {
 
@@ -12,6 +13,8 @@ struct ReplayMeterOptions {
   unsigned gpu = 0;              ///< whose samples of the recording
   double peak_tera_ops = 989.4;  ///< 10^12 operations a second of the recorded chip
   bool again = false;            ///< whether it begins anew at its end
+  /// Called with the utilisation during each reading. It may be empty.
+  std::function<void(const usage::ActivityInterval&)> on_activity = nullptr;
 };
 
 /// Plays the recording, as if it had begun at the first call: each call hands out the

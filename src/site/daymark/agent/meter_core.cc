@@ -53,11 +53,15 @@ MeterCore::Answers MeterCore::ask(const Binding& card, bool needs_job) const {
 
 void MeterCore::sample(std::size_t chip) {
   const Binding card = binding_of(chip);
-  const JobId gated = options_.gated_job ? options_.gated_job(chip) : JobId{};
-  const std::optional<Answers> answers =
-      card.session ? std::optional(ask(card, gated == JobId{})) : std::nullopt;
+  const JobId gated = options_.gated_job && !options_.holder ? options_.gated_job(chip) : JobId{};
+  std::optional<Answers> answers;
+  if (card.session) answers = ask(card, gated == JobId{} && !options_.holder);
+  device::Driver* const answering = answers && answers->sample ? card.driver : nullptr;
+  const JobId holder = options_.holder ? options_.holder(chip, answering, card.number) : JobId{};
   MutexLock lock(mutex_);
   Chip& own = chips_[chip];
+  if (options_.holder) own.job = holder;
+  if (options_.holder && answers) answers->job = holder;
   // The driver may have been released during the call.
   const bool is_current = answers && own.card.session == card.session;
   const bool is_sampled = is_current && answers->sample;
@@ -178,6 +182,7 @@ Outcome<std::vector<governor::UsageRequest>> MeterCore::take(std::size_t chip,
   const MutexLock guard(mutex_);
   Chip& own = chips_.at(chip);
   std::vector<governor::UsageRequest> out = own.account.take(otherwise);
+  if (options_.on_activity) options_.on_activity(chip, own.account.taken_activity());
   if (out.empty() && is_metering_fault(own.state)) return std::unexpected(own.state.error());
   return out;
 }

@@ -26,6 +26,9 @@ class UsageBacklog {
   /// the governor will never take is dropped. Errors: the last of `count`.
   [[nodiscard]] Outcome<void> drain(const Count& count, const std::stop_token& stop);
 
+  /// How far the latest readings were moved.
+  [[nodiscard]] Millis shift() const { return shift_; }
+
   [[nodiscard]] bool empty() const { return waiting_.empty(); }
 
   [[nodiscard]] std::size_t size() const { return waiting_.size(); }

@@ -23,6 +23,7 @@ Outcome<void> UsageRecorder::count(const governor::UsageRequest& reading) {
   DAYMARK_CHECK(file_.store(preview->record));
   stored_.reset();
   DAYMARK_TRY(const governor::CountedUsage counted, governor_.record_usage(reading));
+  counted_until_ = reading.end;
   // Another agent came in between, or the governor restarted.
   if (counted.record != preview->record) {
     DAYMARK_CHECK(file_.remove_last(preview->record));
@@ -34,17 +35,19 @@ Outcome<void> UsageRecorder::count(const governor::UsageRequest& reading) {
 
 Outcome<void> UsageRecorder::count_then_store(const governor::UsageRequest& reading) {
   DAYMARK_TRY(const governor::CountedUsage counted, governor_.record_usage(reading));
+  counted_until_ = reading.end;
   return file_.append(counted.record);
 }
 
 /// Removes a record that was stored and never counted. Where counted ones are missing, the next
 /// record gets a checkpoint.
 Outcome<void> UsageRecorder::match_file(const ledger::Head& head) {
-  DAYMARK_TRY(const auto records, usage::read_intact_records(file_.path()));
   DAYMARK_TRY(const auto checkpoints,
               usage::read_checkpoints(usage::checkpoint_file_of(file_.path())));
   const usage::LedgerCheckpoint last =
       checkpoints.empty() ? usage::LedgerCheckpoint{} : checkpoints.back();
+  const usage::TimeRange since{last.next_start, {std::numeric_limits<std::int64_t>::max()}};
+  DAYMARK_TRY(const auto records, usage::read_records_within(file_.path(), since));
   const std::optional<std::size_t> uncounted = usage::uncounted_records(last, records, head);
   if (uncounted == 1U) {
     ByteArray<ledger::record_size_max> space{};

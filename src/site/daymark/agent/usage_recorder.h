@@ -22,6 +22,9 @@ class UsageRecorder {
   /// errc::file_not_read.
   [[nodiscard]] Outcome<void> count(const governor::UsageRequest& reading);
 
+  /// The end of the latest reading that this object has had counted, or 0.
+  [[nodiscard]] UnixMillis counted_until() const { return counted_until_; }
+
  private:
   [[nodiscard]] Outcome<void> count_then_store(const governor::UsageRequest& reading);
   [[nodiscard]] Outcome<void> match_file(const ledger::Head& head);
@@ -30,6 +33,7 @@ class UsageRecorder {
   governor::Client& governor_;
   usage::RecordFile file_;
   Random& random_;
+  UnixMillis counted_until_;
   bool has_previews_ = true;                   ///< a governor of an earlier release has none
   std::optional<ledger::Head> stored_;         ///< the ledger that the file is known to match
   std::optional<UnixMillis> checkpointed_at_;  ///< none: the next record needs a checkpoint

@@ -19,6 +19,11 @@ Outcome<std::vector<int>> Driver::processes(unsigned chip) {
   return refuse(errc::device_unsupported, std::string(name()));
 }
 
+Outcome<std::vector<MigInstance>> Driver::mig_instances(unsigned chip) {
+  if (chip >= chips()) return std::unexpected(Failure(Error{errc::device_number}));
+  return std::vector<MigInstance>{};
+}
+
 Outcome<Attestation> Driver::attest(unsigned chip, const ByteArray<32>& /*nonce*/) {
   if (chip >= chips()) return std::unexpected(Failure(Error{errc::device_number}));
   return refuse(errc::device_unsupported, std::string(name()));

@@ -90,6 +90,13 @@ struct Condition {
   std::optional<bool> row_remap_failed;  ///< the board has to be exchanged
 };
 
+/// A MIG device of an NVIDIA GPU: a compute instance in which processes can run.
+struct MigInstance {
+  unsigned index = 0;
+  unsigned slices = 0;  ///< Its compute slices, of which most GPUs have seven.
+  std::vector<int> processes;
+};
+
 /// A chip's own signed statement.
 struct Attestation {
   /// "nvidia-spdm" and so on: says which verifier of `evidence` takes it.
@@ -134,6 +141,9 @@ class Driver {
   /// Numbers of the processes that hold the chip. Errors: errc::device_unsupported, and those of
   /// sample.
   [[nodiscard]] virtual Outcome<std::vector<int>> processes(unsigned chip);
+
+  /// It is empty unless the chip is in MIG mode. Errors: those of sample.
+  [[nodiscard]] virtual Outcome<std::vector<MigInstance>> mig_instances(unsigned chip);
 
   /// Evidence that answers `nonce`. Errors: errc::device_unsupported, and those above.
   [[nodiscard]] virtual Outcome<Attestation> attest(unsigned chip, const ByteArray<32>& nonce);

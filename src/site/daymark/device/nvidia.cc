@@ -90,6 +90,12 @@ class NvidiaDriver final : public internal::LibraryDriver {
     return or_refused(chip, internal::read_processes(reading));
   }
 
+  [[nodiscard]] Outcome<std::vector<MigInstance>> mig_instances(unsigned chip) override {
+    DAYMARK_TRY(NvmlReading reading, read(chip));
+    const std::vector<MigInstance> out = internal::read_mig_instances(library_, reading);
+    return if_available(chip, reading, out);
+  }
+
   [[nodiscard]] Outcome<Attestation> attest(unsigned chip, const ByteArray<32>& nonce) override {
     DAYMARK_TRY(NvmlReading reading, read(chip));
     return or_refused(chip, internal::read_attestation(reading, nonce));

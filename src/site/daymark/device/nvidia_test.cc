@@ -95,6 +95,18 @@ TEST_F(Nvidia, ListsTheProcessesOfAChip) {
   EXPECT_EQ(driver->processes(2).error().error.code, errc::device_number);
 }
 
+TEST_F(Nvidia, ListsMigInstancesWithTheirProcesses) {
+  const auto driver = open();
+  EXPECT_TRUE(driver->mig_instances(1)->empty());
+  say("mig on\ninstance0 3 412 411\ninstance4 1\n");
+  const std::vector<MigInstance> found = driver->mig_instances(1).value();
+  ASSERT_EQ(found.size(), 2U);
+  EXPECT_EQ(found[0].slices, 3U);
+  EXPECT_EQ(found[0].processes, (std::vector<int>{411, 412}));
+  EXPECT_EQ(found[1].index, 4U);
+  EXPECT_TRUE(found[1].processes.empty());
+}
+
 TEST_F(Nvidia, SaysHowAChipFares) {
   const auto driver = open();
   say("celsius 61\n");

@@ -89,4 +89,21 @@ std::expected<std::vector<int>, int> read_processes(NvmlReading& reading) {
   return out;
 }
 
+std::vector<MigInstance> read_mig_instances(const NvmlLibrary& library, NvmlReading& reading) {
+  constexpr unsigned instances_max = 64;
+  std::vector<MigInstance> out;
+  if (!reading.mig_mode().value_or(false)) return out;
+  const unsigned count = reading.get<unsigned>("nvmlDeviceGetMaxMigDeviceCount").value_or(0);
+  for (unsigned index = 0; index < std::min(count, instances_max); ++index) {
+    const auto device = reading.get<NvmlDevice>("nvmlDeviceGetMigDeviceHandleByIndex", index);
+    if (!device) continue;
+    NvmlReading instance(library, *device);
+    const auto attributes = instance.get<nvml::MigAttributes>("nvmlDeviceGetAttributes_v2");
+    auto processes = read_processes(instance);
+    if (attributes && processes)
+      out.push_back({index, attributes->compute_slices, *std::move(processes)});
+  }
+  return out;
+}
+
 }  // namespace daymark::device::internal

@@ -76,6 +76,12 @@ inline constexpr int type_unsigned_long_long = 3;
 inline constexpr std::size_t process_v1_size = 16;
 inline constexpr std::size_t process_v2_size = 24;
 
+struct MigAttributes {
+  std::array<unsigned, 7> others;
+  unsigned compute_slices;
+  unsigned long long memory_mib;
+};
+
 inline constexpr unsigned gpm_support_version = 1;
 inline constexpr unsigned gpm_metrics_version = 1;
 inline constexpr unsigned gpm_any_tensor = 5;

@@ -36,13 +36,13 @@ TEST_F(JobClaimsTest, OneRunHasAGpuUntilItEndsOrIsKilled) {
   std::optional<GpuClaim> first = take();
   ASSERT_TRUE(first);
   EXPECT_FALSE(take());
-  EXPECT_EQ(claimed_job(directory.path()), JobId{});
+  EXPECT_TRUE(claimed_jobs(directory.path()).empty());
   ASSERT_TRUE(first->begin(job, UnixMillis{1}));
-  EXPECT_EQ(claimed_job(directory.path()), job);
+  EXPECT_EQ(claimed_jobs(directory.path()), std::vector{job});
   first.reset();
   const std::optional<GpuClaim> second = take();
   EXPECT_TRUE(second);
-  EXPECT_EQ(claimed_job(directory.path()), JobId{}) << "the killed job gains no more hours";
+  EXPECT_TRUE(claimed_jobs(directory.path()).empty()) << "the killed job gains no more hours";
   EXPECT_FALSE(GpuClaim::take(directory.path() + "/missing"));
 }
 
@@ -61,6 +61,21 @@ TEST_F(JobClaimsTest, AJobGetsOnlyTheTimeInWhichItRan) {
   EXPECT_TRUE(parts[0].job == JobId{} && parts[2].job == JobId{});
   EXPECT_EQ(parts[0].use.joules.value + parts[1].use.joules.value + parts[2].use.joules.value,
             1001U);
+}
+
+TEST_F(JobClaimsTest, RunsThatShareAGpuShareItsTime) {
+  const JobId other{{6}};
+  std::optional<GpuClaim> first = take();
+  std::optional<GpuClaim> second = GpuClaim::share(directory.path()).value();
+  ASSERT_TRUE(first->begin(job, UnixMillis{1000}));
+  ASSERT_TRUE(second->begin(other, UnixMillis{21'000}));
+  EXPECT_EQ(claimed_jobs(directory.path()).size(), 2U);
+  std::map<JobId, std::uint64_t> millis;
+  for (const governor::UsageRequest& part : read(true))
+    millis[part.job] += part.use.chip_millis.value;
+  EXPECT_EQ(millis, (std::map<JobId, std::uint64_t>{{job, 40'000}, {other, 20'000}}));
+  first.reset();
+  EXPECT_EQ(claimed_jobs(directory.path()), std::vector{other});
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ JobId JobFinder::job_on(device::Driver& driver, unsigned chip) {
 JobId JobFinder::job_of_holders(unsigned chip, std::vector<int> processes) {
   Holders& holders = holders_[chip];
   if (holders.processes != processes) {
-    holders.job = job_of(processes);
+    holders.job = fmt::format("{}", fmt::join(jobs_of(processes), "+"));
     holders.processes = std::move(processes);
   }
   return holders.job.empty() ? JobId{} : id_of({{}, holders.job, {}, {}, {}});
@@ -58,22 +58,22 @@ const std::set<std::string>& JobFinder::gpus_of(const JobNote& note) {
   return entry->second;
 }
 
-/// If several jobs share a GPU, their names are joined with "+".
-std::string JobFinder::job_of(const std::vector<int>& processes) const {
+std::set<std::string> JobFinder::jobs_of(const std::vector<int>& processes) const {
   const os::ProcFs proc(directories_.processes);
   std::set<std::string> names;
   for (const int process : processes)
     names.insert(job_of_process_groups(proc.read(process, "cgroup").value_or("")));
   names.erase("");
-  return fmt::format("{}", fmt::join(names, "+"));
+  return names;
 }
 
 JobId JobFinder::id_of(usage::JobLabel label) {
-  if (const auto known = ids_.find(label.name); known != ids_.end()) return known->second;
+  const std::array key{label.name, label.user, label.account, label.partition};
+  if (const auto known = ids_.find(key); known != ids_.end()) return known->second;
   label = usage::bind_label(std::move(label), random_.draw<16>());
   if (!labels_.append(label)) return {};
   if (ids_.size() == ids_max) ids_.clear();
-  return ids_[label.name] = usage::job_id(label);
+  return ids_[key] = usage::job_id(label);
 }
 
 }  // namespace daymark::node

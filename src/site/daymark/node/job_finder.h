@@ -1,10 +1,10 @@
 // Finds the job that each GPU of this machine is working for.
 //
-// If the scheduler assigned a GPU to a job (job_notes.h), the job has it until it ends, even while
-// the GPU is idle, because that is how schedulers account. Otherwise the job comes from the cgroups
-// of the processes that have the GPU open (job_names.h). All of this is self-reported by the host.
+// It returns one job for each GPU. The node service divides a GPU among all of its jobs instead
+// (gpu_holders.h), and uses only id_of() and jobs_of().
 #pragma once
 
+#include <array>
 #include <map>
 #include <optional>
 #include <set>
@@ -50,6 +50,12 @@ class JobFinder {
 
   void identify_gpus_with(GpuMap gpus) { gpus_ = std::move(gpus); }
 
+  /// The names of the jobs that these processes belong to.
+  [[nodiscard]] std::set<std::string> jobs_of(const std::vector<int>& processes) const;
+
+  /// Returns the same ID for the same label, or a zero ID if the label could not be stored.
+  [[nodiscard]] JobId id_of(usage::JobLabel label);
+
  private:
   /// The processes that had a GPU open at the last check, and their job.
   struct Holders {
@@ -57,9 +63,7 @@ class JobFinder {
     std::string job;
   };
 
-  [[nodiscard]] std::string job_of(const std::vector<int>& processes) const;
   [[nodiscard]] const std::set<std::string>& gpus_of(const JobNote& note);
-  [[nodiscard]] JobId id_of(usage::JobLabel label);
 
   JobDirectories directories_;
   JobNotes notes_;
@@ -69,7 +73,8 @@ class JobFinder {
   /// The GPUs of each note, by its job's name and devices.
   std::map<std::pair<std::string, std::vector<std::string>>, std::set<std::string>> note_gpus_;
   std::map<unsigned, Holders> holders_;
-  std::map<std::string, JobId> ids_;  ///< Keyed by job name.
+  /// A job that is requeued under another account has the same name, so the key has all fields.
+  std::map<std::array<std::string, 4>, JobId> ids_;
 };
 
 // Names from version 0.2.

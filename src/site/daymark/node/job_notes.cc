@@ -77,6 +77,13 @@ std::optional<JobNote> read_note(const std::string& path) {
   for (std::string device; std::getline(devices, device, ',');)
     if (!device.empty()) out.devices.push_back(device);
   out.sluid = values["SLURM_JOB_SLUID"];
+  std::istringstream instances(values["DAYMARK_MIG"]);
+  for (std::string instance; std::getline(instances, instance, ',');) {
+    if (const std::size_t sign = instance.find('='); sign != std::string::npos)
+      out.mig_instances.emplace_back(instance.substr(0, sign), instance.substr(sign + 1));
+  }
+  std::error_code removed;
+  out.written = fs::last_write_time(path, removed);
   return out;
 }
 

@@ -26,6 +26,10 @@ struct JobNote {
   /// The device files, UUIDs or PCI addresses of the job's GPUs on this machine (DAYMARK_DEVICES).
   std::vector<std::string> devices = {};
   std::string sluid = {};  ///< The ID after which Slurm 26.05 and later name the job's cgroup.
+  /// The GPU's device file and the profile of each of the job's MIG instances (DAYMARK_MIG).
+  std::vector<std::pair<std::string, std::string>> mig_instances = {};
+  /// The time at which the file was written. It tells the runs of a requeued job apart.
+  std::filesystem::file_time_type written = {};
 };
 
 /// Parses a Slurm GPU list such as "0,2" or "0-3,7". Malformed items are skipped.

@@ -2,10 +2,11 @@
 
 #include "daymark/agent/meter.h"
 #include "daymark/agent/metering_state.h"
-#include "daymark/base/mutex.h"
 #include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpu_survey.h"
 #include "daymark/node/job_claims.h"
 #include "daymark/node/metering_internal.h"
+#include "daymark/usage/activity_file.h"
 
 namespace daymark::node {
 
@@ -14,41 +15,21 @@ namespace {
 /// The first round should know which GPUs are absent, but must not wait for a hanging driver.
 constexpr Millis first_sample_deadline = seconds(3);
 
-/// The job finder that the meter's threads share.
-struct SharedFinder {
-  explicit SharedFinder(std::shared_ptr<JobFinder> jobs) : finder(std::move(jobs)) {}
-
-  Mutex mutex;
-  std::shared_ptr<JobFinder> finder DAYMARK_GUARDED_BY(mutex);
-};
-
-/// Calls the driver without holding the lock. The scheduler numbers dies and partitions, of which
-/// each card has `devices`.
-agent::JobSource shared_job_source(std::shared_ptr<SharedFinder> shared, unsigned devices) {
-  return [shared = std::move(shared), devices](device::Driver& driver, unsigned card) {
-    MutexLock lock(shared->mutex);
-    for (unsigned part = 0; part < devices; ++part) {
-      const JobId scheduled = shared->finder->scheduled_job_on((card * devices) + part);
-      if (scheduled != JobId{}) return scheduled;
-    }
-    lock.unlock();
-    Outcome<std::vector<int>> processes = driver.processes(card);
-    lock.lock();
-    return processes ? shared->finder->job_of_holders(card, *std::move(processes)) : JobId{};
-  };
-}
-
 }  // namespace
 
 Outcome<void> Metering::open(const NodePeers& peers) {
   for (const installation::GovernedChip& chip : options_.chips) {
     DAYMARK_TRY(accounts_.emplace_back(), options_.account(chip));
   }
-  DAYMARK_TRY(auto labels,
-              usage::JobLabelFile::open(installation::Directory(options_.folder).labels()));
-  finder_ =
-      std::make_shared<JobFinder>(JobDirectories{options_.notes}, std::move(labels), *peers.random);
-  finder_->identify_gpus_with(GpuMap::of(installation::Directory(options_.folder), options_.chips));
+  const installation::Directory directory(options_.folder);
+  DAYMARK_TRY(auto labels, usage::JobLabelFile::open(directory.labels()));
+  holders_ = std::make_shared<GpuHolders>(HolderSources{directory,
+                                                        options_.chips,
+                                                        GpuMap::of(directory, options_.chips),
+                                                        {options_.notes},
+                                                        installation::sysfs_root() + "/fs/cgroup"},
+                                          std::move(labels), *peers.clock, *peers.random);
+  activity_.resize(options_.chips.size());
   agent::LiveMeterOptions live = live_options();
   if (live.chips.empty()) return {};
   DAYMARK_TRY(agent::LiveMeter meter, agent::LiveMeter::create(std::move(live), *peers.clock));
@@ -57,32 +38,31 @@ Outcome<void> Metering::open(const NodePeers& peers) {
   return {};
 }
 
-agent::LiveMeterOptions Metering::live_options() const {
+agent::LiveMeterOptions Metering::live_options() {
   const installation::Directory directory(options_.folder);
   const auto enrolled = installation::enrolled_gpus(directory, options_.chips);
   agent::LiveMeterOptions out;
   std::vector<std::string> names;
-  std::vector<std::string> directories;
-  unsigned devices = 1;
+  std::vector<std::size_t> indices;
   for (std::size_t i = 0; i < options_.chips.size(); ++i) {
     const installation::GovernedChip& chip = options_.chips[i];
     if (chip.is_simulated()) continue;
     out.chips.push_back({chip.serial, accounts_[i], chip.model, chip.uuid, chip.pci,
                          enrolled[i].retired, !chip.part_of.empty()});
     names.push_back(chip.name);
-    directories.push_back(directory.chip(chip.name));
-    devices = std::max(devices, chip.devices);
+    indices.push_back(i);
   }
   out.open = options_.open_drivers;
   out.sources = options_.driver_sources;
   out.check_not_released = options_.check_not_released;
   out.period = options_.sample_period;
-  const auto shared = std::make_shared<SharedFinder>(finder_);
-  out.job = shared_job_source(shared, devices);
-  out.gated_job = [directories, names, shared](std::size_t chip) {
-    if (const JobId claimed = claimed_job(directories[chip]); claimed != JobId{}) return claimed;
-    const MutexLock guard(shared->mutex);
-    return shared->finder->scheduled_job_of(names[chip]);
+  out.holder = [holders = holders_, indices](std::size_t chip, device::Driver* driver,
+                                             unsigned number) {
+    return holders->holder_of(indices[chip], driver, number);
+  };
+  out.on_activity = [this, indices](std::size_t chip,
+                                    std::span<const usage::ActivityInterval> intervals) {
+    activity_[indices[chip]].assign(intervals.begin(), intervals.end());
   };
   out.on_change = [names, tell = on_change_](std::size_t chip, const Outcome<void>& changed) {
     agent::log_metering_state(names[chip], changed);
@@ -95,13 +75,32 @@ ledger::Peak Metering::peak(std::size_t chip) const {
   return usage::ledger_peak(accounts_[chip]);
 }
 
-Outcome<agent::MeterReading> Metering::reading(std::size_t chip, Clock& clock) const {
+Outcome<agent::MeterReading> Metering::reading(std::size_t chip, Clock& clock) {
   const installation::GovernedChip& metered = options_.chips[chip];
-  if (!metered.is_simulated()) return agent::reading_of(meter_, meter_index(chip));
+  DAYMARK_TRY(agent::MeterReading meter,
+              metered.is_simulated()
+                  ? replay(chip, clock)
+                  : Outcome<agent::MeterReading>(agent::reading_of(meter_, meter_index(chip))));
+  meter =
+      with_gated_jobs(std::move(meter), installation::Directory(options_.folder).chip(metered.name),
+                      metered.is_simulated());
+  return agent::MeterReading(
+      [meter = std::move(meter), holders = holders_](
+          const governor::Status& status) -> Outcome<std::vector<governor::UsageRequest>> {
+        DAYMARK_TRY(const std::vector<governor::UsageRequest> readings, meter(status));
+        return holders->divide(readings);
+      });
+}
+
+Outcome<agent::MeterReading> Metering::replay(std::size_t chip, Clock& clock) {
+  const installation::GovernedChip& metered = options_.chips[chip];
   const bool shipped = metered.recording == installation::shipped_recording;
+  const auto keep = [this, chip](const usage::ActivityInterval& interval) {
+    activity_[chip].push_back(interval);
+  };
   DAYMARK_TRY(agent::MeterReading replay,
               agent::replay_meter({shipped ? options_.recording : metered.recording, metered.gpu,
-                                   accounts_[chip].peak_tera_ops, true},
+                                   accounts_[chip].peak_tera_ops, true, keep},
                                   clock));
   // The first call starts the recording, and returns no usage. The agent's first call comes later,
   // when the user may already have moved the simulated clock.
@@ -109,11 +108,21 @@ Outcome<agent::MeterReading> Metering::reading(std::size_t chip, Clock& clock) c
   // If there are real GPUs, the scheduler's GPU numbers refer to those.
   if (meter_) return replay;
   return agent::MeterReading(
-      [replay = std::move(replay), finder = finder_, chip](governor::Status status) {
-        const JobId scheduled = finder->scheduled_job_on(static_cast<unsigned>(chip));
+      [replay = std::move(replay), holders = holders_, chip](governor::Status status) {
+        const JobId scheduled = holders->scheduled_holder_of(chip);
         if (scheduled != JobId{}) status.job = scheduled;
         return replay(status);
       });
+}
+
+Outcome<void> Metering::store_activity(std::size_t chip, Millis shift) {
+  std::vector<usage::ActivityInterval> intervals = std::exchange(activity_[chip], {});
+  if (intervals.empty()) return {};
+  for (usage::ActivityInterval& interval : intervals)
+    interval.time = {interval.time.start + shift, interval.time.end + shift};
+  const installation::Directory directory(options_.folder);
+  return usage::append_activity(
+      usage::activity_file_of(directory.records(options_.chips[chip].name)), intervals);
 }
 
 std::optional<agent::ChipReading> Metering::last_reading(std::size_t chip) const {

@@ -1,6 +1,7 @@
 #include "daymark/node/metrics.h"
 
 #include <array>
+#include <set>
 
 #include <fmt/format.h>
 
@@ -74,6 +75,21 @@ std::string labels_of(const ChipMetrics& chip, const std::string& host) {
       escaped(identity.model), escaped(host));
 }
 
+/// Jobs with the same labels are listed once, because a page must not repeat a series.
+std::set<std::string> job_labels_of(const ChipMetrics& chip) {
+  std::set<std::string> out;
+  for (const JobTags& job : chip.jobs) {
+    std::string labels;
+    for (const auto& [name, value] : {std::pair{"hpc_job", &job.job},
+                                      {"account", &job.account},
+                                      {"pod", &job.pod},
+                                      {"namespace", &job.pod_namespace}})
+      if (!value->empty()) labels += fmt::format(R"(,{}="{}")", name, escaped(*value));
+    out.insert(std::move(labels));
+  }
+  return out.empty() ? std::set<std::string>{""} : out;
+}
+
 void add_family(const DcgmFamily& family, std::span<const ChipMetrics> chips,
                 const std::string& host, Exposition& out) {
   bool begun = false;
@@ -81,7 +97,8 @@ void add_family(const DcgmFamily& family, std::span<const ChipMetrics> chips,
     const MetricValue value = chip.reading ? family.value(*chip.reading) : std::nullopt;
     if (!value) continue;
     if (!std::exchange(begun, true)) out.foreign_gauge(family.name, family.help);
-    out.sample(*value, labels_of(chip, host));
+    for (const std::string& job : job_labels_of(chip))
+      out.sample(*value, labels_of(chip, host) + job);
   }
 }
 

@@ -4,10 +4,21 @@
 
 #include <span>
 #include <string>
+#include <vector>
 
 #include "daymark/agent/live_meter.h"
 
 namespace daymark::node {
+
+/// The labels that name a job on its GPU's metrics. An empty one is left out.
+struct JobTags {
+  std::string job;
+  std::string account;
+  std::string pod;
+  std::string pod_namespace;
+
+  friend auto operator<=>(const JobTags&, const JobTags&) = default;
+};
 
 /// The latest reading of one GPU.
 struct ChipMetrics {
@@ -15,6 +26,8 @@ struct ChipMetrics {
   std::optional<agent::ChipReading> reading;  ///< Empty if the GPU does not respond.
   /// As LiveMeter::state.
   Outcome<void> metering = {};  // NOLINT(readability-redundant-member-init)
+  /// As in the DCGM exporter, each sample is repeated for each job.
+  std::vector<JobTags> jobs = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Returns the first part of a metrics page; the caller appends other families and the end marker.

@@ -36,6 +36,16 @@ TEST_F(MetricsTest, HaveTheNamesAndUnitsOfDcgmsExporter) {
   EXPECT_FALSE(page.contains("DCGM_FI_DEV_SM_CLOCK")) << "absent, not zero";
 }
 
+TEST_F(MetricsTest, AreRepeatedForEachJob) {
+  chips[0].jobs = {{"7", "a\"b", "", ""}, {"", "web", "web-0", "web"}, {"7", "a\"b", "", ""}};
+  const std::string page = accelerator_metrics(chips, "node7");
+  const std::string slurm = R"(Hostname="node7",hpc_job="7",account="a\"b"} 97)";
+  EXPECT_TRUE(page.contains(slurm)) << page;
+  EXPECT_EQ(page.find(slurm), page.rfind(slurm));
+  EXPECT_TRUE(page.contains(R"(Hostname="node7",account="web",pod="web-0",namespace="web"} 97)"));
+  EXPECT_FALSE(page.contains(R"(Hostname="node7"} 97)"));
+}
+
 TEST_F(MetricsTest, ReportAGpuThatDoesNotRespond) {
   const std::string page = accelerator_metrics(chips, "node7");
   EXPECT_TRUE(page.contains("\ndaymark_accelerator_answers{name=\"gpu0\"} 1\n"));

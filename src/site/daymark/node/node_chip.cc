@@ -66,6 +66,7 @@ agent::AgentPeers NodeChip::agent_peers(const NodeChipOptions& options, const No
   out.count_usage = std::bind_front(&agent::UsageRecorder::count, &recorder_);
   out.is_absent = options.is_absent;
   out.metering = options.metering;
+  out.on_readings = options.on_readings;
   out.credential = peers.credential;
   return out;
 }

@@ -35,6 +35,7 @@ struct NodeChipOptions {
   /// As EnrolmentPolicy::trusted_charter.
   std::vector<Byte> charter = {};                     // NOLINT(readability-redundant-member-init)
   std::function<Outcome<void>()> metering = nullptr;  ///< As AgentPeers::metering.
+  std::function<Outcome<void>(Millis)> on_readings = nullptr;  ///< As AgentPeers::on_readings.
 };
 
 /// `answer` and `advance` are thread-safe. All other methods must be called from one thread.
@@ -63,6 +64,10 @@ class NodeChip {
   void run_round(const std::stop_token& stop) { round_.run(stop); }
 
   [[nodiscard]] agent::Round& round() { return round_; }
+
+  [[nodiscard]] governor::Client& governor() { return client_; }
+
+  [[nodiscard]] UnixMillis counted_until() const { return recorder_.counted_until(); }
 
   /// Records the usage that is left in the meter. Call it before shutting down. Errors: those of
   /// the meter, the governor and the record file.

@@ -22,12 +22,12 @@
 #include "daymark/net/unix_socket.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/gpu_list.h"
-#include "daymark/node/job_claims.h"
 #include "daymark/node/metering_internal.h"
 #include "daymark/node/metrics.h"
 #include "daymark/node/opening_report.h"
 #include "daymark/node/refusals.h"
 #include "daymark/node/service_setup.h"
+#include "daymark/node/usage_upload.h"
 #include "daymark/order/fence_timing.h"
 
 namespace daymark::node {
@@ -124,6 +124,7 @@ struct Service::Core {
   crypto::SystemRandom jitter;  ///< `peers.random` need not be thread-safe.
   authority::sync::Client sync;
   std::vector<std::unique_ptr<NodeChip>> chips;
+  std::optional<UsageUpload> usage_upload;  ///< It exists once the GPUs have been opened.
   std::string host = host_name();
   std::optional<net::FrameServer> socket;
   std::optional<net::HttpServer> http;
@@ -147,14 +148,14 @@ Outcome<void> Service::Core::open_chips() {
     how.is_absent = [this, i] { return metering.is_absent(i); };
     how.metering = [this, i] { return metering.state(i); };
     DAYMARK_TRY(agent::MeterReading meter, metering.reading(i, *peers.clock));
-    meter = with_gated_jobs(std::move(meter), directory.chip(options.chips[i].name),
-                            options.chips[i].is_simulated());
+    how.on_readings = std::bind_front(&Metering::store_activity, &metering, i);
     how.meter = with_refusals(std::move(meter),
                               {directory.refusals(options.chips[i].name), directory.labels(),
                                metering.peak(i), directory.openings(options.chips[i].name)});
     DAYMARK_TRY(auto chip, NodeChip::open(directory, options.chips[i], std::move(how), peers));
     chips.push_back(std::move(chip));
   }
+  usage_upload.emplace(directory, chips, peers);
   return {};
 }
 
@@ -217,8 +218,9 @@ std::string Service::Core::metrics() const {
   for (std::size_t i = 0; i < chips.size(); ++i) {
     if (options.chips[i].is_simulated() || is_retired(*chips[i])) continue;
     Outcome<void> state = metering.state(i);
-    if (state || state.error().error.code != errc::device_extra_entry)
-      seen.push_back({chips[i]->name(), metering.last_reading(i), std::move(state)});
+    if (!state && state.error().error.code == errc::device_extra_entry) continue;
+    seen.push_back({chips[i]->name(), metering.last_reading(i), std::move(state)});
+    if (options.labels_jobs) seen.back().jobs = metering.jobs_on(i);
   }
   const std::string extra = options.extra_metrics ? options.extra_metrics() : "";
   const MutexLock guard(mutex);
@@ -248,6 +250,7 @@ void Service::Core::run_round(const std::stop_token& stop) {
     if (chip.state().status.status.standing != governor::Standing::unprovisioned)
       sync.set_name(chip.state().chip, prefix + chip.name());
   }
+  if (usage_upload && usage_upload->step(pacer.is_pass_requested())) start_round();
   sync.end_round(seconds(2));
   for (std::size_t i = 0; i < relayed; ++i)
     chips[i]->round().report();
@@ -288,6 +291,9 @@ void Service::Core::count_rest() {
   metering.stop();
   for (const std::unique_ptr<NodeChip>& chip : chips)
     log_failure(chip->count_rest());
+  // What does not arrive now is sent after the next start.
+  if (usage_upload) (void)usage_upload->step(true);
+  sync.end_round(seconds(2));
 }
 
 Outcome<Service> Service::open(ServiceOptions options, const NodePeers& peers) {

@@ -45,6 +45,7 @@ struct ServiceOptions {
   std::function<void()> on_outage = nullptr;
   /// The file of a simulated clock, so that `daymark clock advance` waits for this service.
   std::string clock_file = {};  // NOLINT(readability-redundant-member-init)
+  bool labels_jobs = false;     ///< Whether the GPUs' metrics name their jobs.
 };
 
 /// Only `metrics` is thread-safe.

@@ -73,10 +73,49 @@ struct GpmMetrics {
   GpmMetric first;
 };
 
+struct DeviceAttributes {
+  unsigned multiprocessors;
+  unsigned shared_engines[5];
+  unsigned gpu_slices;
+  unsigned compute_slices;
+  unsigned long long memory_mib;
+};
+
+/// The handles of MIG devices. Each stands for a GPU's handle and the key of one of its lines.
+class MigHandles {
+ public:
+  using Device = std::pair<void*, std::string>;
+
+  static MigHandles& all() {
+    static MigHandles only;
+    return only;
+  }
+
+  void* handle_of(const Device& device) {
+    const std::scoped_lock lock(mutex_);
+    const auto found = std::ranges::find(devices_, device);
+    return found == devices_.end() ? &devices_.emplace_back(device) : &*found;
+  }
+
+  std::optional<Device> find(const void* handle) {
+    const std::scoped_lock lock(mutex_);
+    for (const Device& device : devices_)
+      if (&device == handle) return device;
+    return std::nullopt;
+  }
+
+ private:
+  std::mutex mutex_;
+  std::deque<Device> devices_;
+};
+
 template <class Record>
-int give_processes(void* device, unsigned* count, Record* out) {
-  return nvml_machine().with(device, "pids", [&](const Chip&, const std::string& line) {
-    const std::vector<unsigned> pids = numbers_in(line);
+int give_processes(void* handle, unsigned* count, Record* out) {
+  const auto [device, key] = MigHandles::all().find(handle).value_or(std::pair(handle, "pids"));
+  const bool is_instance = device != handle;
+  return nvml_machine().with(device, key, [&](const Chip&, const std::string& line) {
+    std::vector<unsigned> pids = numbers_in(line);
+    if (is_instance) pids.erase(pids.begin());
     const unsigned room = std::exchange(*count, static_cast<unsigned>(pids.size()));
     if (pids.size() > room) return nvml_codes.too_small;
     std::ranges::transform(pids, out, [](unsigned pid) {
@@ -313,7 +352,34 @@ int nvmlDeviceGetComputeRunningProcesses(void* device, unsigned* count, OldProce
 
 int nvmlDeviceGetGraphicsRunningProcesses(void* device, unsigned* count, OldProcess* /*out*/) {
   *count = 0;
+  if (MigHandles::all().find(device)) return 0;
   return nvml_machine().with(device, "pids", [](const Chip&, const std::string&) { return 0; });
+}
+
+int nvmlDeviceGetMaxMigDeviceCount(void* device, unsigned* count) {
+  return nvml_machine().with_chip(device, "mig", [&](Chip& chip) {
+    *count = chip.line("mig") ? 7 : 0;
+    return 0;
+  });
+}
+
+int nvmlDeviceGetMigDeviceHandleByIndex(void* device, unsigned index, void** instance) {
+  constexpr int not_found = 6;
+  const std::string key = "instance" + std::to_string(index);
+  if (!nvml_machine().peek(device, key)) return not_found;
+  *instance = MigHandles::all().handle_of({device, key});
+  return 0;
+}
+
+/// NVML supports it only for MIG devices.
+int nvmlDeviceGetAttributes_v2(void* handle, DeviceAttributes* out) {
+  const auto device = MigHandles::all().find(handle);
+  if (!device) return nvml_codes.unsupported;
+  return nvml_machine().with(device->first, device->second, [&](Chip&, const std::string& line) {
+    *out = {};
+    out->gpu_slices = out->compute_slices = numbers_in(line).at(0);
+    return 0;
+  });
 }
 
 int nvmlGpmQueryDeviceSupport(void* device, unsigned* support) {

@@ -21,14 +21,15 @@ namespace {
 constexpr std::array fault_lines{"fails", "denied", "delay", "hangs", "crashes"};
 constexpr std::array machine_lines{"lock", "driver", "confidential", "protected-pcie", "library"};
 constexpr std::array chip_lines{
-    "name",        "uuid",           "serial",   "part",        "pci",
-    "vbios",       "firmware",       "watts",    "joules",      "busy",
-    "tensor",      "clock",          "celsius",  "memory",      "memory_clock",
-    "encoder",     "memory_celsius", "pids",     "decoder",     "link",
-    "memory_busy", "domain",         "place",    "mig",         "report",
-    "chain",       "replay",         "pci_id",   "maker",       "card",
-    "npu_name",    "vector_busy",    "npu_busy", "device_file", "physical_id",
-    "ak_key",      "ak_cert",        "quote"};
+    "name",        "uuid",           "serial",    "part",        "pci",
+    "vbios",       "firmware",       "watts",     "joules",      "busy",
+    "tensor",      "clock",          "celsius",   "memory",      "memory_clock",
+    "encoder",     "memory_celsius", "pids",      "decoder",     "link",
+    "memory_busy", "domain",         "place",     "mig",         "report",
+    "chain",       "replay",         "pci_id",    "maker",       "card",
+    "npu_name",    "vector_busy",    "npu_busy",  "device_file", "physical_id",
+    "ak_key",      "ak_cert",        "quote",     "instance0",   "instance1",
+    "instance2",   "instance3",      "instance4", "instance5",   "instance6"};
 
 bool is_same_file(const struct stat& a, const struct stat& b) {
   // Two changes within a tick of the system have one time.

@@ -5,6 +5,8 @@
 //   the line is `serial none` or if it is a GeForce.
 // - A GPU with a `pci` line but no `pci_id` has the ID of its name, if the mock knows the name.
 // - With `mig on`, the utilisation of the GPU, its encoder and its decoder is not supported.
+// - A line `instance0 3 411 412`, for an index from 0 to 6, is a MIG device with its compute slices
+//   and its processes. List those in `pids` too, as NVML does for a privileged caller.
 // - A handle stays with its UUID when other GPUs are removed from the file.
 // - Faults can name `handle`, the call in which NVML attaches to a GPU.
 #pragma once

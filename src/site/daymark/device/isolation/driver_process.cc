@@ -68,6 +68,7 @@ class DriverServer {
       case Operation::condition: return wire::put_reply(driver().condition(chip), out);
       case Operation::inventory: return wire::put_reply(driver().inventory(chip), out);
       case Operation::processes: return wire::put_reply(driver().processes(chip), out);
+      case Operation::mig_instances: return wire::put_reply(driver().mig_instances(chip), out);
       case Operation::attest: return wire::put_reply(driver().attest(chip, request.nonce), out);
       case Operation::sample_and_processes: return wire::put_reply(sample_and_processes(chip), out);
     }

@@ -95,6 +95,10 @@ class IsolatedDriver final : public Driver {
     return call<std::vector<int>>({wire::Operation::processes, chip});
   }
 
+  [[nodiscard]] Outcome<std::vector<MigInstance>> mig_instances(unsigned chip) override {
+    return call<std::vector<MigInstance>>({wire::Operation::mig_instances, chip});
+  }
+
   [[nodiscard]] Outcome<Attestation> attest(unsigned chip, const ByteArray<32>& nonce) override {
     return call<Attestation>({wire::Operation::attest, chip, nonce});
   }

@@ -30,6 +30,7 @@ enum class Operation : std::uint8_t {
   processes,
   attest,
   sample_and_processes,
+  mig_instances,
 };
 
 struct Request {
@@ -56,7 +57,8 @@ auto members_of(T& value) {
   } else if constexpr (is_one_of<Plain, SampleAndProcesses, Firmware, LinkDomain>) {
     auto& [a, b] = value;
     return std::tie(a, b);
-  } else if constexpr (is_one_of<Plain, Request, Error, Failure, Part, Link, Attestation>) {
+  } else if constexpr (is_one_of<Plain, Request, Error, Failure, Part, Link, Attestation,
+                                 MigInstance>) {
     auto& [a, b, c] = value;
     return std::tie(a, b, c);
   } else if constexpr (is_one_of<Plain, Protection>) {

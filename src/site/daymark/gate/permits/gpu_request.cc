@@ -9,6 +9,7 @@
 
 #include "daymark/gate/permits/pod_gpus.h"
 #include "daymark/gate/permits/starting_container.h"
+#include "daymark/node/pod_names.h"
 #include "daymark/os/cgroup.h"
 #include "daymark/os/proc_fs.h"
 
@@ -65,7 +66,7 @@ std::optional<unsigned> accelerator_number(const std::string& path) {
 }
 
 std::string pod_named(const std::string& uid, const std::string& folder) {
-  return pod_names(folder)[uid];
+  return node::pod_names(folder)[uid];
 }
 
 std::string pod_of_job(const std::string& job, const std::string& logs) {

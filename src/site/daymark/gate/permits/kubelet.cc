@@ -7,6 +7,7 @@
 #include "daymark/base/file.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/gate/permits/grpc_call.h"
+#include "daymark/node/pod_names.h"
 
 namespace daymark::permits {
 
@@ -25,20 +26,6 @@ constexpr std::int64_t retry_factor = 4;
 
 }  // namespace
 
-std::map<std::string, std::string> pod_names(const std::string& logs) {
-  std::map<std::string, std::string> out;
-  std::error_code failed;
-  for (fs::directory_iterator at(logs, failed), end; !failed && at != end; at.increment(failed)) {
-    std::string name = at->path().filename().string();
-    const std::size_t first = name.find('_');
-    const std::size_t last = name.rfind('_');
-    if (first == last) continue;
-    name[first] = '/';
-    out[name.substr(last + 1)] = name.substr(0, last);
-  }
-  return out;
-}
-
 Kubelet::Kubelet(std::string directory, std::string logs, Clock& clock, ListCall list)
     : socket_(directory + "/pod-resources/kubelet.sock"),
       checkpoint_file_(std::move(directory) + "/device-plugins/kubelet_internal_checkpoint"),
@@ -52,7 +39,7 @@ Outcome<std::string> Kubelet::list_pods(const std::string& socket) {
 
 void Kubelet::notice(const std::string& uid) {
   if (names_.contains(uid)) return;
-  names_ = pod_names(logs_);
+  names_ = node::pod_names(logs_);
   if (unnamed_.size() > unnamed_max) unnamed_.clear();
   has_new_pod_ |= names_.contains(uid) || unnamed_.insert(uid).second;
 }

@@ -22,9 +22,6 @@ struct KubeletPod {
   bool is_complete = false;  ///< False until the API has listed the pod.
 };
 
-/// The names of the pods by UID. Kubernetes creates NAMESPACE_NAME_UID in `logs` for each pod.
-[[nodiscard]] std::map<std::string, std::string> pod_names(const std::string& logs);
-
 /// Caches the answers, because the kubelet limits the rate of queries. Not thread-safe.
 class Kubelet {
  public:

@@ -87,6 +87,20 @@ class Directory {
   /// Maps the job IDs in usage records to job names.
   [[nodiscard]] std::string labels() const { return root_ + "/usage.labels"; }
 
+  /// The cgroups in which the scheduler's jobs were seen (node/job_ends.h).
+  [[nodiscard]] std::string job_cgroups() const { return root_ + "/usage.cgroups"; }
+
+  /// The owner's setting for the collection of usage, as this machine has accepted it.
+  [[nodiscard]] std::string usage_collection() const { return root_ + "/usage.collection"; }
+
+  /// The operator's key, which opens the names in collected usage.
+  [[nodiscard]] std::string usage_key() const { return client() + "/usage.key"; }
+
+  /// The directory of a GPU's daily usage summaries.
+  [[nodiscard]] std::string summaries(std::string_view chip_name) const {
+    return chip(chip_name) + "/summaries";
+  }
+
   /// The device gate's settings file, and its state directory.
   [[nodiscard]] std::string gate_settings() const { return root_ + "/gate.json"; }
 

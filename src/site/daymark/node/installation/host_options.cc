@@ -16,13 +16,15 @@ struct HostOption {
   const char* field;
   const char* flag;
   std::string HostOptions::* value;
+  bool is_optional = false;  ///< Files of earlier releases lack it.
 };
 
 constexpr std::array host_option_table{
     HostOption{"metrics", "--figures", &HostOptions::metrics},
     HostOption{"from_exporter", "--from-exporter", &HostOptions::exporter},
     HostOption{"every", "--every", &HostOptions::period},
-    HostOption{"peak_tera_ops", "--peak-tera-ops", &HostOptions::peak}};
+    HostOption{"peak_tera_ops", "--peak-tera-ops", &HostOptions::peak, true},
+    HostOption{"job_labels", "--job-labels", &HostOptions::job_labels, true}};
 
 std::string host_options_file(const Directory& directory) {
   return directory.law() + "/host.json";
@@ -35,8 +37,7 @@ Outcome<HostOptions> read_host_options(const Directory& directory) {
   DAYMARK_TRY(const std::string text, read_text(file, state_file_size_max));
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {file}));
   for (const HostOption& option : host_option_table) {
-    // Files of earlier releases have no peak.
-    if (option.value == &HostOptions::peak && !document.root().at(option.field)) continue;
+    if (option.is_optional && !document.root().at(option.field)) continue;
     DAYMARK_TRY(out.*option.value, required_text(document.root(), option.field));
   }
   return out;

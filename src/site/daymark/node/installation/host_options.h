@@ -16,6 +16,8 @@ struct HostOptions {
   std::string period;
   /// The peak in TFLOP/s of GPUs for which the catalogue has none.
   std::string peak = {};  // NOLINT(readability-redundant-member-init)
+  /// "on" if the metrics name jobs.
+  std::string job_labels = {};  // NOLINT(readability-redundant-member-init)
 
   friend bool operator==(const HostOptions&, const HostOptions&) = default;
 };

@@ -16,6 +16,7 @@
 #include "daymark/net/tls.h"
 #include "daymark/net/tls_identity.h"
 #include "daymark/net/url.h"
+#include "daymark/node/installation/usage_collection.h"
 #include "daymark/order/charter_spec.h"
 #include "daymark/order/owner_profile.h"
 #include "daymark/tlog/note_writer.h"
@@ -216,6 +217,11 @@ Outcome<void> create_installation_with(const Directory& directory, Settings sett
   DAYMARK_TRY(const std::vector<Byte> charter, make_charter(keys, settings, now, random, first));
   DAYMARK_CHECK(write_file(staging.charter(), charter));
   DAYMARK_CHECK(write_text(staging.settings(), print_settings(settings)));
+  if (keys.holds_parties()) {
+    DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(charter), "charter"));
+    DAYMARK_TRY(const crypto::KeyPair owner, crypto::read_key_pair(staging.secret_key(key::owner)));
+    DAYMARK_CHECK(collect_usage_from_start(directory, parsed, owner, now, random));
+  }
   return commit_staged_setup(directory, staging);
 }
 

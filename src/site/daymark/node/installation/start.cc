@@ -80,6 +80,14 @@ class Start {
     return save_current_charter(directory_, encoded_charter_);
   }
 
+  /// A machine without GPUs has no host service to do this. The authority refuses the setting if it
+  /// has a later one.
+  void offer_collection_setting() {
+    const Outcome<std::vector<Byte>> setting = read_file(directory_.usage_collection());
+    if (setting && !settings_.joined)
+      (void)authority_->post("/usage/collection", *setting, "application/cbor");
+  }
+
   /// A machine without GPUs runs the host service only to serve its metrics.
   Outcome<void> start_host() {
     const bool has_metrics = std::ranges::find(options_.host, "--figures") != options_.host.end();
@@ -278,6 +286,7 @@ Outcome<Context> start(const Directory& directory, const Settings& settings, Par
   DAYMARK_CHECK(run.prepare());
   DAYMARK_CHECK(run.start_servers());
   run.introduce_helper();
+  run.offer_collection_setting();
   DAYMARK_CHECK(run.start_host());
   DAYMARK_CHECK(run.enrol());
   DAYMARK_CHECK(run.start_signer());

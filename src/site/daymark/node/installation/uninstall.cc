@@ -52,6 +52,8 @@ constexpr auto own_files = std::to_array<std::string_view>({"authority/authority
                                                             "client/operator.credential",
                                                             "client/auditor.credential",
                                                             "client/context.json",
+                                                            "client/usage.key",
+                                                            "client/usage.pub",
                                                             "client/open-console.html",
                                                             "gate/lock",
                                                             "gate/secret",
@@ -74,6 +76,8 @@ constexpr auto own_files = std::to_array<std::string_view>({"authority/authority
                                                             "terms.json",
                                                             "rules.json",
                                                             "usage.labels",
+                                                            "usage.cgroups",
+                                                            "usage.collection",
                                                             "host.sock",
                                                             "host.sock.lock",
                                                             "process"});

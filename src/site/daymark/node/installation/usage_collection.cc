@@ -1,0 +1,30 @@
+#include "daymark/node/installation/usage_collection.h"
+
+#include <filesystem>
+
+#include "daymark/base/file.h"
+#include "daymark/usage/billing/collection.h"
+
+namespace daymark::installation {
+
+Outcome<crypto::ExchangePublicKey> find_or_make_usage_key(const Directory& directory,
+                                                          Random& random) {
+  if (std::error_code none; !std::filesystem::exists(directory.usage_key(), none)) {
+    DAYMARK_CHECK(make_folder(directory.client()));
+    DAYMARK_CHECK(crypto::write_keys(crypto::generate_keys("usage", random), directory.client()));
+  }
+  DAYMARK_TRY(const crypto::ExchangeSecretKey key, crypto::read_opening_key(directory.usage_key()));
+  return crypto::x25519_public(key);
+}
+
+Outcome<void> collect_usage_from_start(const Directory& directory, const order::Charter& charter,
+                                       const crypto::KeyPair& owner, UnixMillis now,
+                                       Random& random) {
+  DAYMARK_TRY(const crypto::ExchangePublicKey reader, find_or_make_usage_key(directory, random));
+  crypto::SecretSigner signer(owner.sign);
+  DAYMARK_TRY(const std::vector<Byte> setting,
+              billing::sign_collection({charter.fleet, now, reader}, signer));
+  return write_file(directory.usage_collection(), setting);
+}
+
+}  // namespace daymark::installation
