@@ -7,6 +7,14 @@ export DAYMARK_HOME=$work/fleet
 keys=$DAYMARK_HOME/law/keys
 echo 0 >"$work/clock"
 
+# Slurm's prolog would write these records. The two jobs share gpu3.
+export DAYMARK_JOBS=$work/jobs
+mkdir "$DAYMARK_JOBS"
+printf '%s\n' SLURM_JOB_ID=1 SLURM_JOB_GPUS=2,3 SLURM_JOB_ACCOUNT=physics >"$DAYMARK_JOBS/slurm-1"
+printf '%s\n' SLURM_JOB_ID=2 SLURM_JOB_GPUS=3 SLURM_JOB_ACCOUNT=chemistry >"$DAYMARK_JOBS/slurm-2"
+today=$(date -u +%F)
+tomorrow=$(date -u -d tomorrow +%F)
+
 finish() {
   local status=$?
   trap - EXIT
@@ -97,12 +105,18 @@ delay=${BASH_REMATCH[1]}
 result granted "A cloud server answered a probe in Singapore in $delay ms, so it was within 500 km of the city." \
   "一台云服务器在 $delay 毫秒内应答了新加坡的探测点，因此当时距该市不超过 500 公里。" "一台雲端伺服器在 $delay 毫秒內回應了新加坡的探測點，因此當時距該市不超過 500 公里。"
 
-step "Meter a real training run" "计量一次真实训练" "計量一次真實訓練"
+step "Meter a real training run, and write a statement" "计量一次真实训练，并出具对账单" "計量一次真實訓練，並出具對帳單"
 run usage account data/telemetry/h100_nanogpt_baseline.csv
 expect ': ([0-9]+) GPUs, ([0-9.]+) GPU-hours, ([0-9.]+) kWh'
 gpus=${BASH_REMATCH[1]} used=${BASH_REMATCH[2]} energy=${BASH_REMATCH[3]}
 result note "Training nanoGPT on $gpus H100s used $used GPU hours and $energy kWh, according to the host's telemetry." \
   "据主机遥测，在 $gpus 块 H100 上训练 nanoGPT 用了 $used GPU 小时和 $energy 千瓦时。" "據主機遙測，在 $gpus 塊 H100 上訓練 nanoGPT 用了 $used GPU 小時和 $energy 千瓦時。"
+run usage statement --from "$today" --to "$tomorrow" --account physics --out "$out/statement"
+run usage check "$out/statement.proof" --trust "$fingerprint"
+expect 'total +(0\.[0-9]*[1-9][0-9]*|[1-9][0-9.]*) '
+billed=${BASH_REMATCH[1]}
+result granted "A customer verifies its statement of $billed simulated GPU hours offline. The time that the clock skipped shows as unmetered." \
+  "客户离线验证其 $billed 模拟 GPU 小时的对账单；时钟跳过的时间显示为未计量。" "客戶離線驗證其 $billed 模擬 GPU 小時的對帳單；時鐘跳過的時間顯示為未計量。"
 
 step "Refuse an oversized job" "拒绝超出规模的作业" "拒絕超出規模的作業"
 run gate run --chip gpu0 --world "$cluster" -- true
@@ -163,7 +177,7 @@ This was a trial: one person held every key, and root on a host can bypass Dayma
 TEXT
 [ "$keep" = 0 ] || echo "The fleet's keys and logs are kept in $work."
 cat <<TEXT
-Report: $(shown "$out/report.html")
+Report: $(shown "$out/report.html"), and the usage statement: $(shown "$out/statement.html")
 Next, monitor this machine's GPUs (or eight simulated ones):
    $program up --detach
 TEXT

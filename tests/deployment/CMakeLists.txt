@@ -11,3 +11,7 @@ target_precompile_headers(model_program REUSE_FROM daymark_pch)
 add_test(NAME restrictions
   COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/restrictions.py $<TARGET_FILE:daymark> $<TARGET_FILE:model_program>)
 set_tests_properties(restrictions PROPERTIES LABELS program TIMEOUT 3600 COST 170 PROCESSORS 3)
+
+add_test(NAME usage_truth
+  COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/usage_truth.py $<TARGET_FILE:daymark> ${PROJECT_BINARY_DIR}/fakes)
+set_tests_properties(usage_truth PROPERTIES LABELS program TIMEOUT 3600 COST 60)

@@ -30,6 +30,7 @@ NUMBERS = {
     "Governor state": (LITERAL, "governor/state_write.cc"),
     "TPM-sealed key": (CONSTANT, "tpm/sealed_file.cc"),
     "Usage record": (CONSTANT, "ledger/record.cc"),
+    "Usage summary": (CONSTANT, "usage/billing/summary.cc"),
     "Cluster quota allocation": (CONSTANT, "gate/cluster/allocation_files.cc"),
     "Cluster quota log entry": (CONSTANT, "cluster/log_entry.cc"),
     "Usage proof": (CONSTANT, "usage/disclosure_format_internal.h"),

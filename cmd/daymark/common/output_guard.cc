@@ -26,7 +26,7 @@ struct OutputRule {
   /// input directory.
   std::string_view mark{};
   /// Further files that are written: "+X" appends X to the name, and ".X" replaces its extension.
-  std::array<std::string_view, 2> companions{};
+  std::array<std::string_view, 4> companions{};
   bool writes_installation = false;
   /// Several users may share the file, and one who cannot read it must still be able to run jobs.
   bool may_be_unreadable = false;
@@ -59,6 +59,9 @@ constexpr auto output_rules = std::to_array<OutputRule>({
     {.command = "stocktake new", .option = "--out", .companions = {".list"}},
     {.command = "usage learn", .option = "--out", .mark = "\"unseen_weight\""},
     {"usage report", "--sign"},
+    {.command = "usage statement",
+     .option = "--out",
+     .companions = {"+.html", "+.csv", "+.proof", "+.focus.csv"}},
     {.command = "", .option = "--cache", .mark = "-digests v", .may_be_unreadable = true},
     {"", "--blank"},
     {"", "--csv"},

@@ -164,14 +164,12 @@ class GatedRun {
     auto labels = usage::JobLabelFile::open(installation::Directory(home_folder()).labels());
     warn_about_usage(labels ? labels->append(label_) : std::unexpected(labels.error()));
     for (gate::JobGpus::Held& one : gpus_.held()) {
-      if (one.claim) {
-        warn_about_usage(one.claim->begin(usage::job_id(label_), clock_->now()));
-      } else if (one.is_shared) {
-        say(
-            fmt::format("Too few GPUs are free, so this job shares {}. Its hours there count for "
-                        "the job that was there first.",
+      if (!one.claim && one.is_shared) {
+        say(fmt::format("Too few GPUs are free, so this job shares {} and its hours with others.",
                         one.gpu.name));
+        one.claim = node::GpuClaim::share(one.gpu.directory).value_or(std::nullopt);
       }
+      if (one.claim) warn_about_usage(one.claim->begin(usage::job_id(label_), clock_->now()));
       if (one.gpu.serial.empty() || !one.gpu.devices.empty()) continue;
       say(
           fmt::format("The job is not restricted to {}, because the GPU's library did not identify "

@@ -32,6 +32,7 @@ struct HostRunOptions {
   std::string poll = "60s";
   std::string period = "1s";
   std::string metrics;
+  std::string job_labels = "off";
   std::string peak;
   std::string notes = node::default_notes_folder;
   bool allow_public = false;
@@ -66,6 +67,7 @@ Outcome<node::ServiceOptions> service_options(const HostRunOptions& options,
   DAYMARK_TRY(out.poll, duration_argument("--poll", options.poll));
   DAYMARK_TRY(out.sample_period, duration_argument("--every", options.period));
   out.figures = options.metrics;
+  out.labels_jobs = options.job_labels == "on";
   out.allow_public = options.allow_public;
   return out;
 }
@@ -122,6 +124,11 @@ void add_host(CLI::App& app, Session& session) {
       ->capture_default_str();
   command->add_option("--metrics,--figures", options->metrics,
                       "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");
+  command
+      ->add_option("--job-labels", options->job_labels,
+                   "Whether the GPU metrics name each job, account, pod and namespace")
+      ->check(CLI::IsMember({"on", "off"}))
+      ->capture_default_str();
   add_peak_option(*command, options->peak);
   command->add_flag("--allow-public", options->allow_public,
                     "Allow other machines to read the metrics");

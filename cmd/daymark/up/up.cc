@@ -60,6 +60,7 @@ Outcome<installation::HostOptions> host_options_for(const installation::Director
     session.log(up_phrase::option_remembered.format(session.language(), flag, used));
   };
   mention("--metrics", given.metrics, out.metrics);
+  mention("--job-labels", given.job_labels, out.job_labels);
   mention("--from-exporter", given.exporter, out.exporter);
   mention("--every", given.period, out.period);
   mention("--peak-tera-ops", given.peak, out.peak);
@@ -253,6 +254,11 @@ void add_up(CLI::App& app, Session& session) {
   command->add_option("--metrics,--figures", options->host.metrics,
                       "HOST:PORT on which to serve GPU metrics for Prometheus, or off (default: as "
                       "at the last start, or off)");
+  command
+      ->add_option("--job-labels", options->host.job_labels,
+                   "Whether the GPU metrics name each job, account, pod and namespace (default: as "
+                   "at the last start, or off)")
+      ->check(CLI::IsMember({"on", "off"}));
   command->add_option("--from-exporter", options->host.exporter,
                       "Read GPU telemetry from a DCGM exporter at http://HOST:PORT/metrics instead "
                       "of the driver, or off (default: as at the last start, or off)");

@@ -7,11 +7,12 @@
 #include "common/home.h"
 #include "usage/phrases.h"
 #include "usage/records.h"
-#include "usage/statement.h"
+#include "usage/report.h"
 #include "usage/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -33,6 +34,12 @@ Outcome<std::vector<usage::FleetGpu>> reported_gpus(const FleetReportOptions& op
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string body, client.list("/chips"));
   DAYMARK_TRY(std::vector<usage::FleetGpu> all, about(usage::parse_fleet_gpus(body), client.url()));
+  // An authority of an earlier release does not have this list.
+  if (const Outcome<std::string> memberships = client.list("/memberships")) {
+    DAYMARK_CHECK(about(usage::add_memberships(*memberships, all), client.url()));
+  } else if (memberships.error().error.code != errc::authority_not_found) {
+    return std::unexpected(memberships.error());
+  }
   if (options.chips.empty()) return all;
   std::vector<usage::FleetGpu> out;
   for (const std::string& text : options.chips) {
@@ -81,12 +88,14 @@ class FleetNotes {
   void add_summary() {
     std::size_t counted = 0;
     std::size_t simulated = 0;
+    std::size_t expected = 0;
     for (const usage::FleetGpu& gpu : fleet_.gpus()) {
+      if (fleet_.was_in_fleet(gpu) || fleet_.usage_of(gpu.id) != nullptr) ++expected;
       if (fleet_.usage_of(gpu.id) == nullptr) continue;
       ++counted;
       if (gpu.is_simulated) ++simulated;
     }
-    add(usage_phrase::fleet_coverage, counted, fleet_.gpus().size());
+    add(usage_phrase::fleet_coverage, counted, expected);
     if (simulated > 0) add(usage_phrase::fleet_simulated, simulated);
   }
 
@@ -117,17 +126,22 @@ class FleetNotes {
     NamesByHost missing;
     NamesByHost retired;
     NamesByHost partial;
+    NamesByHost early;
     for (const usage::FleetGpu& gpu : fleet_.gpus()) {
+      if (!fleet_.was_in_fleet(gpu)) continue;
       const usage::GpuUsage* const found = fleet_.usage_of(gpu.id);
       if (found == nullptr) {
         (gpu.is_retired ? retired : missing)[gpu.host].push_back(gpu.name);
       } else if (!found->statement.chips.front().is_complete) {
         partial[gpu.host].push_back(gpu.name);
+      } else if (!fleet_.reaches_end(gpu)) {
+        early[gpu.host].push_back(gpu.name);
       }
     }
     add_each(usage_phrase::fleet_missing, missing);
     add_each(usage_phrase::fleet_missing_retired, retired);
     add_each(usage_phrase::fleet_partial, partial);
+    add_each(usage_phrase::fleet_early, early);
   }
 
   void add_each(const Phrase& text, const NamesByHost& hosts) {
@@ -179,8 +193,8 @@ void add_usage_fleet(CLI::App& family, Session& session) {
   add_shape_options(*command, options->shape);
   add_authority_options(*command, options->authority);
   command->footer(
-      "The exit status is 1 if a proof is not valid, and 3 if a GPU in service has no proof or its "
-      "proof is partial.\n"
+      "The exit status is 1 if a proof is not valid, and 3 if a GPU that was in the fleet has no "
+      "proof, or its proof is partial or ends before the month does.\n"
       "Example: daymark usage fleet proofs/*.proof --by host,account --csv december.csv");
   session.on_run(*command, [options, &session] { return report_fleet(*options, session); });
 }

@@ -27,6 +27,8 @@ Outcome<usage::AttestedRecords> attest_ledger(const installation::ContextChip& c
   DAYMARK_TRY(auto attested, client.attest(random.draw<sizeof(Digest)>()));
   out.chip.name = chip.name;
   out.chip.ledger = attested.content.ledger;
+  if (attested.content.standing != governor::Standing::released)
+    out.chip.in_fleet_at = attested.content.clock.earliest;
   out.attestation = std::move(attested.bytes);
   return out;
 }
@@ -44,7 +46,8 @@ void add_label_options(CLI::App& command, usage::LabelFiles& files) {
                      "Encoding of the --sacct file, such as GB18030 or Big5 (default: detected)");
 }
 
-Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files) {
+Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files,
+                                          const std::optional<usage::Month>& month) {
   DAYMARK_TRY(const auto home, home_context());
   if (!home) {
     return refuse(errc::usage_wrong, home_folder(),
@@ -66,7 +69,7 @@ Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files) {
                     "Daymark is not running in this directory. Start it with `daymark up`.");
     }
     if (!attested) return std::unexpected(attested.error());
-    DAYMARK_CHECK(out.read_chip(*std::move(attested), folder.records(chip.name)));
+    DAYMARK_CHECK(out.read_chip(*std::move(attested), folder.records(chip.name), month));
   }
   DAYMARK_CHECK(out.read_labels(folder.root() + "/usage.labels", files));
   return out;

@@ -14,8 +14,10 @@ namespace daymark::cli {
 void add_label_options(CLI::App& command, usage::LabelFiles& files);
 
 /// Each GPU signs its ledger before its records are read. Records that it counts later are left
-/// out. Errors: errc::usage_wrong if there is no installation, and those of reading the files.
-[[nodiscard]] Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files);
+/// out. With a `month`, few records of other months are read. Errors: errc::usage_wrong if there is
+/// no installation, and those of reading the files.
+[[nodiscard]] Outcome<usage::CollectedUsage> home_usage(
+    const usage::LabelFiles& files, const std::optional<usage::Month>& month = {});
 
 /// Writes a proof of these records and returns its size. Errors: errc::ledger_not_counted if a
 /// GPU's records are missing or were changed, errc::file_not_written.

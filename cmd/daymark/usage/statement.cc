@@ -1,162 +1,198 @@
+// daymark usage statement: writes the statement of a period for the fleet or for one account.
 #include "usage/statement.h"
 
-#include <algorithm>
+#include <filesystem>
 
-#include "usage/records.h"
+#include "common/home.h"
+#include "usage/period_options.h"
+#include "usage/phrases.h"
+#include "usage/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/authority/client/usage_statement.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
-#include "daymark/ledger/errors.h"
-#include "daymark/report/usage_page.h"
-#include "daymark/usage/disclosure_choice.h"
-#include "daymark/usage/fleet_usage.h"
-#include "daymark/usage/statement_columns.h"
+#include "daymark/crypto/errors.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/node/installation/directory.h"
+#include "daymark/report/statement_page.h"
+#include "daymark/usage/billing/collection.h"
 
 namespace daymark::cli {
 
 namespace {
 
-struct ReportOptions {
-  StatementShape shape;
-  usage::LabelFiles labels;
-  std::string proof;
+struct WriteStatementOptions {
+  PeriodOptions period;
+  std::optional<std::string> account;
+  std::vector<std::string> by;
+  std::string prices;
+  std::string out;
+  std::vector<std::string> keys;
+  AuthorityAccess authority;
 };
 
-usage::StatementOptions asked_by(const StatementShape& shape) {
-  usage::StatementOptions out;
-  for (const usage::StatementColumn& column : usage::statement_columns())
-    out.*column.asked = std::ranges::find(shape.by, column.name) != shape.by.end();
-  out.month = shape.month;
-  return out;
+Outcome<crypto::SeriesOpener> usage_key_opener(std::vector<std::string> files, Language language) {
+  if (files.empty()) {
+    files.push_back(installation::Directory(home_folder()).usage_key());
+    if (std::error_code none; !std::filesystem::exists(files.front(), none))
+      return refuse(errc::usage_wrong, "--usage-key",
+                    usage_phrase::statement_needs_key.format(language));
+  }
+  std::vector<crypto::ExchangeSecretKey> keys;
+  for (const std::string& file : files) {
+    DAYMARK_TRY(keys.emplace_back(), crypto::read_opening_key(file));
+  }
+  return crypto::SeriesOpener(std::move(keys));
 }
 
-std::vector<std::string> column_names(const StatementShape& shape) {
-  std::vector<std::string> out;
-  for (const usage::StatementColumn& column : usage::statement_columns()) {
-    if (shape.has_hosts || column.name != "host") out.emplace_back(column.name);
+Outcome<void> check_collecting(const authority::AuthorityClient& server, const Session& session) {
+  DAYMARK_TRY(const std::string stored, server.get("/usage/collection"));
+  const Result<billing::Collection> collection = billing::parse_collection(bytes_of(stored));
+  if (!collection)
+    return refuse(errc::usage_wrong, server.url(),
+                  usage_phrase::statement_not_collected.format(session.language()));
+  DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), server.url()));
+  if (!collection->reader) {
+    session.log(usage_phrase::statement_collection_off.format(session.language()));
+  } else if (!billing::verify_collection(bytes_of(stored), charter)) {
+    session.log(usage_phrase::statement_owner_changed.format(session.language()));
   }
-  return out;
-}
-
-/// Writes what a third party needs to verify the report: the records, the signatures and the labels
-/// that the report shows. A GPU that lost a record of the month is left out, with a warning.
-Outcome<void> write_proof(const std::string& file, const usage::CollectedUsage& home,
-                          const usage::StatementOptions& options, const Session& session) {
-  std::vector<usage::ShownRecords> shown;
-  for (std::size_t i = 0; i < home.chips.size(); ++i) {
-    if (const usage::AttestedRecords* const series = home.whole_month(i, options.month)) {
-      shown.push_back(usage::choose_whole_month(*series, usage::month_named(options.month)));
-    } else {
-      session.log(home.chips[i].chip.name + " is left out of " + file +
-                  ": some of its records of this period are missing or were changed");
-    }
-  }
-  if (shown.empty()) return refuse(errc::ledger_not_counted, file, "try another --month");
-  const usage::JobLabels labels = usage::labels_shown(shown, options, home.labels);
-  DAYMARK_CHECK(write_usage_proof(file, shown, options.month, labels));
   return {};
 }
 
-void log_label_input(const usage::LabelFiles& files, const usage::CollectedUsage& home,
-                     const Session& session) {
-  if (!home.label_input) return;
-  const std::string summary = to_text(*home.label_input, session.language());
-  session.log(fmt::format("{}:\n{}", files.sacct, trim_right(summary)));
+/// An account's name is anybody's text, so only its plain characters go into a file name.
+std::string default_statement_name(const WriteStatementOptions& options) {
+  std::string account = options.account ? "-" + *options.account : "";
+  std::ranges::replace_if(
+      account, [](unsigned char c) { return c < 0x80 && std::isalnum(c) == 0 && c != '-'; }, '_');
+  return "usage-" + options.period.name() + account;
 }
 
-Outcome<Exit> report_usage(const ReportOptions& options, const Session& session) {
-  DAYMARK_CHECK(month_argument(options.shape.month));
-  DAYMARK_TRY(const usage::CollectedUsage home, home_usage(options.labels));
-  log_label_input(options.labels, home, session);
-  const auto state = [&](const usage::StatementOptions& how) { return home.statement(how); };
-  DAYMARK_TRY(const usage::Statement statement,
-              shaped_statement(options.shape, state, session.language()));
-  if (!options.proof.empty()) {
-    DAYMARK_CHECK(write_proof(options.proof, home, statement.options, session));
-    session.log("wrote the signed report to " + options.proof);
+Outcome<std::vector<std::string>> write_statement_files(
+    const billing::Statement& statement, const std::string& name,
+    const std::optional<billing::PriceList>& prices, Language language) {
+  const std::string proof = std::filesystem::path(name + ".proof").filename().string();
+  DAYMARK_CHECK(
+      write_text(name + ".html", report::render_statement_page(statement, proof, language)));
+  DAYMARK_CHECK(write_text(name + ".csv", to_csv(statement)));
+  std::vector out{name + ".html", name + ".csv", name + ".proof"};
+  if (prices)
+    DAYMARK_CHECK(write_text(out.emplace_back(name + ".focus.csv"),
+                             to_focus(statement, statement.tables.back(), *prices)));
+  return out;
+}
+
+Outcome<client::StatementOrder> statement_order(const WriteStatementOptions& options,
+                                                const std::optional<billing::PriceList>& prices) {
+  client::StatementOrder out;
+  DAYMARK_TRY(out.period, options.period.parse());
+  const std::optional<std::string>& account = out.account = options.account;
+  if (account &&
+      (account->empty() || account->size() > billing::label_text_max || !is_safe_text(*account)))
+    return refuse(errc::usage_wrong, "--account", "Give the name of an account.");
+  DAYMARK_TRY(out.request.tables.emplace_back(), statement_columns(options.by));
+  if (options.by.empty())
+    out.request.tables.front() = billing::default_columns(account.has_value());
+  if (prices) {
+    out.request.tables.push_back(billing::focus_columns(out.request.tables.front()));
+    out.request.prices = &*prices;
   }
-  session.print_text(usage::to_json(statement), usage::to_text(statement));
-  return Exit::success;
+  return out;
 }
 
-Outcome<Exit> export_usage(ReportOptions options, const Session& session) {
-  DAYMARK_CHECK(month_argument(options.shape.month));
-  DAYMARK_TRY(const usage::CollectedUsage home, home_usage(options.labels));
-  log_label_input(options.labels, home, session);
-  options.shape.by = column_names(options.shape);
-  DAYMARK_CHECK(write_proof(options.proof, home, asked_by(options.shape), session));
-  session.print(
-      {{"file", options.proof}, {"month", options.shape.month}},
-      fmt::format("Wrote {}. It contains the names of jobs, programs, users and accounts. "
-                  "Pass it to `daymark usage fleet`.",
-                  options.proof));
-  return Exit::success;
+Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const Session& session) {
+  const Language language = session.language();
+  DAYMARK_TRY(const std::optional<billing::PriceList> prices, optional_prices(options.prices));
+  DAYMARK_TRY(client::StatementOrder order, statement_order(options, prices));
+  const std::string name = options.out.empty() ? default_statement_name(options) : options.out;
+  order.proof_file = name + ".proof";
+  DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
+  DAYMARK_CHECK(check_collecting(server, session));
+  DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys, language));
+  Outcome<client::WrittenStatement> written = client::write_statement(server, order, opener);
+  if (!written && written.error().error.code == errc::seal_not_opened)
+    return refuse(errc::seal_not_opened, written.error().subject,
+                  usage_phrase::statement_other_key.format(language));
+  if (!written) return std::unexpected(std::move(written).error());
+  const billing::Statement& statement = written->proven.statement();
+  DAYMARK_TRY(const std::vector<std::string> files,
+              write_statement_files(statement, name, prices, language));
+  if (options.account && statement.gpus == 0) {
+    session.log(usage_phrase::statement_no_jobs.format(
+        language, *options.account,
+        sanitise(fmt::format("{}", fmt::join(written->accounts, ", ")))));
+  }
+  if (session.json()) {
+    auto json = nlohmann::ordered_json::parse(to_json(statement, language));
+    json["files"] = files;
+    session.print(json, "");
+  } else {
+    session.print_text("", to_text(statement, language) +
+                               usage_phrase::statement_written.format(
+                                   language, fmt::format("{}", fmt::join(files, ", "))));
+  }
+  return statement.is_complete() ? Exit::success : Exit::not_done;
 }
 
 }  // namespace
 
-void add_shape_options(CLI::App& command, StatementShape& shape) {
-  command.add_option("--month", shape.month,
-                     "Month to report (UTC), for example 2026-12 (default: all months)");
-  command
-      .add_option("--by", shape.by,
-                  fmt::format("Columns to group by, separated by commas: {}",
-                              fmt::join(column_names(shape), ", ")))
-      ->delimiter(',')
-      ->allow_extra_args(!shape.has_hosts)
-      ->check(CLI::IsMember(column_names(shape)))
-      ->capture_default_str();
-  command.add_option("--csv", shape.csv, "Also write the report to this CSV file");
-  command.add_option("--html", shape.html, "Also write the report to this HTML file, with charts");
-}
-
-Outcome<usage::Statement> shaped_statement(const StatementShape& shape, const Stater& state,
-                                           Language language) {
-  DAYMARK_CHECK(month_argument(shape.month));
-  DAYMARK_TRY(usage::Statement out, state(asked_by(shape)));
-  if (!shape.csv.empty()) {
-    DAYMARK_CHECK(write_text(
-        shape.csv, shape.notes.empty() ? usage::to_csv(out) : usage::to_csv(out, shape.notes)));
-  }
-  if (!shape.html.empty()) {
-    usage::StatementOptions plotted;
-    plotted.by_chip = true;
-    plotted.month = shape.month;
-    DAYMARK_TRY(usage::Statement plot, state(plotted));
-    DAYMARK_CHECK(write_text(
-        shape.html, report::render_usage_page({out, std::move(plot), shape.notes}, language)));
+Outcome<std::vector<billing::Column>> statement_columns(const std::vector<std::string>& names) {
+  using billing::Column;
+  std::vector<Column> out;
+  for (const std::string& name : names) {
+    const auto* const found =
+        std::ranges::find(billing::column_names, name == "chip" ? "gpu" : name);
+    if (found == billing::column_names.end()) {
+      return refuse(errc::usage_wrong, "--by",
+                    fmt::format("A statement has no column {}. Choose from {}.", name,
+                                fmt::join(billing::column_names, ", ")));
+    }
+    const auto column = static_cast<Column>(found - billing::column_names.begin());
+    if (std::ranges::count(out, column) == 0) out.push_back(column);
   }
   return out;
 }
 
-void add_usage_report(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ReportOptions>();
-  CLI::App* command =
-      family.add_subcommand("report", "Report the GPU hours and energy recorded on this machine");
-  add_shape_options(*command, options->shape);
-  add_label_options(*command, options->labels);
-  command->add_option("--sign", options->proof,
-                      "Write the records and the GPUs' signatures to this file. Anyone can then "
-                      "verify the report with `daymark usage check`");
-  command->footer(
-      "Example: daymark usage report --month 2026-12 --by account,user --csv december.csv "
-      "--html december.html --sign december.proof");
-  session.on_run(*command, [options, &session] { return report_usage(*options, session); });
+Outcome<std::optional<billing::PriceList>> optional_prices(const std::string& file) {
+  if (file.empty()) return std::nullopt;
+  DAYMARK_TRY(std::string text, read_text(file, billing::price_list_size_max));
+  return billing::PriceList::parse(std::move(text), file);
 }
 
-void add_usage_export(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ReportOptions>();
+void add_usage_statement(CLI::App& family, Session& session) {
+  auto options = std::make_shared<WriteStatementOptions>();
   CLI::App* command = family.add_subcommand(
-      "export", "Write this host's signed usage, with all job labels, for the fleet's report");
-  command->add_option("--month", options->shape.month,
-                      "Month to export (UTC), for example 2026-12 (default: all months)");
-  command->add_option("--out", options->proof, "File to write")->required();
-  add_label_options(*command, options->labels);
-  command->footer("Example: daymark usage export --month 2026-12 --out node1.proof");
-  session.on_run(*command, [options, &session] { return export_usage(*options, session); });
+      "statement", "Write a verifiable statement of GPU usage for the fleet or one account");
+  options->period.add_to(*command);
+  command->add_option("--account", options->account,
+                      "Cover only this account, and disclose no other");
+  command
+      ->add_option("--by", options->by,
+                   fmt::format("Columns to group by, separated by commas: {} (default: account, or "
+                               "user,job with --account)",
+                               fmt::join(billing::column_names, ", ")))
+      ->delimiter(',');
+  command->add_option("--prices", options->prices, prices_help);
+  command
+      ->add_option("--out", options->out,
+                   "Write NAME.html, NAME.csv, NAME.proof and, with --prices, NAME.focus.csv "
+                   "(default: usage-PERIOD or usage-PERIOD-ACCOUNT)")
+      ->type_name("NAME");
+  command->add_option("--usage-key", options->keys,
+                      "Secret key that opens the names of jobs. Repeat it for earlier keys "
+                      "(default: client/usage.key in the local installation)");
+  add_authority_options(*command, options->authority);
+  command->footer(
+      "The exit status is 3 if the statement is incomplete, because its period has not ended or a "
+      "GPU did not report to the end. The files are still written.\n"
+      "Example: daymark usage statement --month 2027-03 --time-zone Europe/Berlin --prices "
+      "prices.csv");
+  session.on_run(*command,
+                 [options, &session] { return write_usage_statement(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,37 +1,37 @@
-// daymark usage report and export: the GPU usage of an installation.
+// What `daymark usage statement` and `daymark usage check` share.
 #pragma once
 
-#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "common/session.h"
 
-#include "daymark/usage/statement.h"
+#include "daymark/usage/billing/statement.h"
 
 namespace daymark::cli {
 
-void add_usage_report(CLI::App& family, Session& session);
-void add_usage_export(CLI::App& family, Session& session);
+inline constexpr const char* prices_help =
+    "Table with the columns model, price and currency: the price of a GPU hour for each model";
 
-/// The period and grouping of a report, and its output files.
-struct StatementShape {
-  std::string month;
-  std::vector<std::string> by{"month"};
+/// The columns of --by. Errors: errc::usage_wrong.
+[[nodiscard]] Outcome<std::vector<billing::Column>> statement_columns(
+    const std::vector<std::string>& names);
+
+/// Returns nothing if `file` is empty. Errors: those of read_text and PriceList::parse.
+[[nodiscard]] Outcome<std::optional<billing::PriceList>> optional_prices(const std::string& file);
+
+struct StatementCheck {
+  std::string file;
+  std::string trust;
+  std::string prices;
+  std::vector<std::string> by;
   std::string csv;
   std::string html;
-  bool has_hosts = false;          ///< Whether --by accepts "host".
-  std::vector<std::string> notes;  ///< Sentences to add to the CSV and HTML files.
 };
 
-void add_shape_options(CLI::App& command, StatementShape& shape);
-
-/// Builds a statement of the same records with the given options.
-using Stater = std::function<Result<usage::Statement>(const usage::StatementOptions&)>;
-
-/// Builds the statement and writes the requested CSV and HTML files. Errors: errc::usage_wrong for
-/// an invalid month, errc::file_not_written, and those of `state`.
-[[nodiscard]] Outcome<usage::Statement> shaped_statement(const StatementShape& shape,
-                                                         const Stater& state, Language language);
+/// Verifies the rest of a proof whose `billing::proof_magic` has been read from `input`.
+[[nodiscard]] Outcome<Exit> check_statement(std::istream& input, const StatementCheck& options,
+                                            const Session& session);
 
 }  // namespace daymark::cli

@@ -4,7 +4,7 @@
 
 #include "common/chip_peak.h"
 #include "common/commands.h"
-#include "usage/statement.h"
+#include "usage/report.h"
 #include "usage/subcommands.h"
 #include "usage/telemetry_options.h"
 
@@ -109,6 +109,8 @@ void add_account(CLI::App& family, Session& session) {
 void add_usage(CLI::App& app, Session& session) {
   CLI::App* family = app.add_subcommand("usage", "Report and verify GPU usage");
   family->require_subcommand(1);
+  add_usage_statement(*family, session);
+  add_usage_collect(*family, session);
   add_account(*family, session);
   add_usage_classify(*family, session);
   add_usage_learn(*family, session);

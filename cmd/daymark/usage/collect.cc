@@ -1,0 +1,117 @@
+// daymark usage collect: turns the collection of usage on or off for the whole fleet.
+#include <filesystem>
+
+#include "common/home.h"
+#include "common/signers.h"
+#include "usage/phrases.h"
+#include "usage/subcommands.h"
+
+#include "daymark/base/errors.h"
+#include "daymark/base/hex.h"
+#include "daymark/crypto/random.h"
+#include "daymark/node/installation/usage_collection.h"
+#include "daymark/usage/billing/collection.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct CollectOptions {
+  std::string key;
+  std::string recipient;
+  bool off = false;
+  AuthorityAccess authority;
+};
+
+bool is_on_this_machine(const std::string& file) {
+  std::error_code none;
+  return std::filesystem::exists(file, none);
+}
+
+Outcome<std::unique_ptr<crypto::Signer>> open_owner_key(const CollectOptions& options,
+                                                        const order::Charter& charter,
+                                                        Signers& signers, Language language) {
+  const std::string key = options.key.empty()
+                              ? installation::Directory(home_folder()).secret_key("owner")
+                              : options.key;
+  if (options.key.empty() && !is_on_this_machine(key))
+    return refuse(errc::usage_wrong, "--key", usage_phrase::collect_needs_owner.format(language));
+  DAYMARK_TRY(std::unique_ptr<crypto::Signer> out, signers.open(key));
+  const order::Party* const owner = charter.owner();
+  if (owner != nullptr && (out->public_key() == owner->key || out->public_key() == owner->spare))
+    return out;
+  return refuse(errc::usage_wrong, key, usage_phrase::collect_needs_owner.format(language));
+}
+
+Outcome<crypto::ExchangePublicKey> recipient_of(const CollectOptions& options) {
+  if (options.recipient.empty()) {
+    crypto::SystemRandom random;
+    return installation::find_or_make_usage_key(installation::Directory(home_folder()), random);
+  }
+  DAYMARK_TRY(const crypto::PublicKeys keys, crypto::read_public_keys(options.recipient));
+  return keys.seal;
+}
+
+Exit print_collection(const billing::Collection& collection, const std::string& text,
+                      const Session& session) {
+  nlohmann::ordered_json json{{"collecting", collection.reader.has_value()},
+                              {"issued", to_rfc3339(collection.issued)},
+                              {"recipient", nullptr}};
+  if (collection.reader) json["recipient"] = to_hex(collection.reader->bytes);
+  session.print(json, text);
+  return Exit::success;
+}
+
+Outcome<Exit> collect_usage(const CollectOptions& options, const Session& session) {
+  const Language language = session.language();
+  DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
+  DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), server.url()));
+  DAYMARK_TRY(const std::string stored, server.get("/usage/collection"));
+  const billing::Collection current =
+      billing::parse_collection(bytes_of(stored)).value_or(billing::Collection{});
+  // A new key would replace the one that the operator has on another machine.
+  const bool is_on = current.reader && billing::verify_collection(bytes_of(stored), charter);
+  if (is_on && !options.off && options.recipient.empty())
+    return print_collection(current, usage_phrase::collect_already.format(language), session);
+  Signers signers;
+  DAYMARK_TRY(const auto owner, open_owner_key(options, charter, signers, language));
+  billing::Collection next{
+      charter.fleet, std::max(session.clock()->now(), current.issued + Millis{1}), {}};
+  if (!options.off) {
+    DAYMARK_TRY(next.reader, recipient_of(options));
+  }
+  DAYMARK_TRY(const std::vector<Byte> setting, billing::sign_collection(next, *owner));
+  DAYMARK_CHECK(server.post("/usage/collection", setting, "application/cbor"));
+  const std::string key = options.recipient.empty()
+                              ? installation::Directory(home_folder()).usage_key()
+                              : options.recipient;
+  return print_collection(next,
+                          options.off ? usage_phrase::collect_off.format(language)
+                                      : usage_phrase::collect_on.format(language, key),
+                          session);
+}
+
+}  // namespace
+
+void add_usage_collect(CLI::App& family, Session& session) {
+  auto options = std::make_shared<CollectOptions>();
+  CLI::App* command = family.add_subcommand(
+      "collect", "Have all hosts send their usage to the authority, for statements");
+  command->add_option(
+      "--key", options->key,
+      std::string("The owner's ") + signer_help + " (default: the local installation's)");
+  CLI::Option* recipient = command->add_option(
+      "--recipient", options->recipient,
+      "Encrypt the names of jobs, users and accounts to this public key from `daymark keygen` "
+      "(default: client/usage.key in the local installation, which is generated if necessary)");
+  command->add_flag("--off", options->off, "Stop sending usage. What has been collected stays")
+      ->excludes(recipient);
+  add_authority_options(*command, options->authority);
+  command->footer(
+      "Hosts also send what they recorded before.\nExample: daymark usage collect --key owner.key "
+      "--recipient billing.pub");
+  session.on_run(*command, [options, &session] { return collect_usage(*options, session); });
+}
+
+}  // namespace daymark::cli

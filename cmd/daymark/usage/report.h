@@ -1,0 +1,41 @@
+// daymark usage report and export: the GPU usage of an installation.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "common/session.h"
+
+#include "daymark/usage/statement.h"
+
+namespace daymark::cli {
+
+void add_usage_report(CLI::App& family, Session& session);
+void add_usage_export(CLI::App& family, Session& session);
+
+/// The period and grouping of a report, and its output files.
+struct StatementShape {
+  std::string month;
+  std::vector<std::string> by{"month"};
+  std::string csv;
+  std::string html;
+  bool has_hosts = false;          ///< Whether --by accepts "host".
+  bool takes_statements = false;   ///< Whether --by also accepts the columns of a statement.
+  std::vector<std::string> notes;  ///< Sentences to add to the CSV and HTML files.
+};
+
+void add_shape_options(CLI::App& command, StatementShape& shape);
+
+/// Errors: errc::usage_wrong if --by has a column that only a statement has.
+[[nodiscard]] Outcome<void> check_report_columns(const StatementShape& shape);
+
+/// Builds a statement of the same records with the given options.
+using Stater = std::function<Result<usage::Statement>(const usage::StatementOptions&)>;
+
+/// Builds the statement and writes the requested CSV and HTML files. Errors: errc::usage_wrong for
+/// an invalid month, errc::file_not_written, and those of `state`.
+[[nodiscard]] Outcome<usage::Statement> shaped_statement(const StatementShape& shape,
+                                                         const Stater& state, Language language);
+
+}  // namespace daymark::cli
