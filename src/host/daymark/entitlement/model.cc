@@ -43,6 +43,8 @@ struct Period {
 struct Cap {
   std::int64_t most_left = 0;
   std::uint64_t allowance = 0;
+
+  friend bool operator==(const Cap&, const Cap&) = default;
 };
 
 /// One GPU, moved forward from event to event. Section numbers refer to docs/spec/protocol.md.
@@ -153,7 +155,13 @@ class ModelGpu {
     licence_->end = std::max(licence_->end, licence.not_after);
     // §14.1: an allowance is the cap until its licence has ended and the next one has had notice.
     if (!caps_.empty()) {
-      caps_.back().end = std::max(last_not_after_, logged + rules_.bounds.notice);
+      Period<Cap> last = caps_.back();
+      last.end = std::max(last_not_after_, logged + rules_.bounds.notice);
+      caps_.pop_back();
+      // An equal cap that ends no later adds nothing, and hourly licences would keep hundreds.
+      std::erase_if(caps_,
+                    [&](const auto& cap) { return cap.what == last.what && cap.end <= last.end; });
+      caps_.push_back(last);
     }
     caps_.push_back({{signed_amount(licence.allowance), licence.allowance.value}, now_});
     last_not_after_ = licence.not_after;
