@@ -74,6 +74,7 @@ new_fleet() { # PROGRAM HOSTS own|any enrolled|new: leaves the authority stopped
   end "${!pid_of[@]}"
   rm -rf "$work/run" && mkdir "$work/run"
   program=("$1") store=(--dir "$work/run/authority") gpus=$((8 * $2)) offset=0
+  cp "$work/edition-$([ "$1" = "$previous" ] && echo 2 || echo 3).charter" "$work/fleet.charter" # The baseline knows no edition 3.
   write_clock
   start_cosigners
   "$1" authority grant "${store[@]}" --role operator --out "$work/run/operator" >/dev/null 2>&1
@@ -209,6 +210,9 @@ enrolment() {
 write_clock
 make_keys
 make_charter >/dev/null
+mv "$work/fleet.charter" "$work/edition-3.charter"
+jq '.edition = 2' "$work/fleet.json" >"$work/edition-2.json"
+daymark charter new "$work/edition-2.json" --out "$work/edition-2.charter" >/dev/null
 authority=https://127.0.0.1:$port
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bench -addext subjectAltName=IP:127.0.0.1 \
   -keyout "$work/tls.key" -out "$work/tls.pem" 2>/dev/null

@@ -130,7 +130,9 @@ void LoadHost::apply() {
 }
 
 void LoadHost::take_enrolment(Gpu& gpu) {
-  if (done(sync_->awaited_enrolment(gpu.id))) return;
+  const auto awaited = sync_->awaited_enrolment(gpu.id);
+  if (!awaited) return check(std::unexpected(awaited.error()));
+  if (*awaited) return;
   require(post_application(gpu), "a GPU neither waits nor is enrolled");
   const governor::OrderParts order = done(sync_->direct().feed(gpu.id, INT64_MAX, 0)).at(0);
   sign_receipt(gpu, order);
