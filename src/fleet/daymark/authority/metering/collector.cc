@@ -48,7 +48,7 @@ Outcome<std::map<ChipId, Tally>> load_tallies(Records& records, std::span<const 
 
 Outcome<void> Collector::step() {
   const UnixMillis now = authority_.clock().now();
-  if (!has_elapsed(seconds(30), finished_at_, now)) return {};
+  if (!has_elapsed(pause_, finished_at_, now)) return {};
   Records& records = authority_.records();
   DAYMARK_TRY(const auto chips, records.chips_page({pass_.next_slot, page_size_}));
   DAYMARK_TRY(History history, load_history(records));
@@ -63,6 +63,8 @@ Outcome<void> Collector::step() {
   }
   pass_.next_slot += chips.size();
   if (is_last) {
+    // Hosts attest hourly, and reading a large fleet more often would be most of the idle load.
+    pause_ = std::max(seconds(30), Millis{3 * static_cast<std::int64_t>(pass_.next_slot)});
     pass_ = {};
     finished_at_ = now;
   }

@@ -22,8 +22,8 @@ class Collector {
   Collector(Authority& authority, PeakOfModel peak_of, std::uint64_t page_size = 1024)
       : authority_(authority), peak_of_(std::move(peak_of)), page_size_(page_size) {}
 
-  /// Counts the next page of GPUs in one transaction, so a restart counts nothing twice. It does
-  /// nothing for 30 seconds after the last page.
+  /// Counts the next page of GPUs in one transaction, so a restart counts nothing twice. After the
+  /// last page it does nothing for 30 seconds, or for 3 ms per GPU if that is longer.
   [[nodiscard]] Outcome<void> step();
   /// Counts all pages at once, without regard to that pause.
   [[nodiscard]] Outcome<void> count_all();
@@ -48,6 +48,7 @@ class Collector {
   std::uint64_t page_size_;
   Pass pass_;
   UnixMillis finished_at_;
+  Millis pause_;
 };
 
 }  // namespace daymark::authority::metering
