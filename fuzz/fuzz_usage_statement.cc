@@ -7,10 +7,10 @@
 #include "daymark/usage/billing/proof_verifier.h"
 #include "daymark/usage/billing/upload.h"
 
-extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
-  using namespace daymark;
-  using namespace daymark::billing;
-  const ByteView input(data, size);
+namespace daymark::billing {
+namespace {
+
+void parse_in_every_way(ByteView input) {
   const auto check = [&](const auto& parsed, const auto& print) {
     if (parsed && !equal(print(*parsed), input)) std::abort();
   };
@@ -29,5 +29,12 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   (void)verify_proof_items(items, {{{}}});
   const auto prices = PriceList::parse(std::string(text_of(input)), "prices");
   if (prices && prices->price_of("NVIDIA H100").value_or(0) < 0) std::abort();
+}
+
+}  // namespace
+}  // namespace daymark::billing
+
+extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+  daymark::billing::parse_in_every_way({data, size});
   return 0;
 }

@@ -119,10 +119,11 @@ Outcome<Exit> check_proof(const CheckOptions& options, const Session& session) {
   read(billing::proof_magic.size());
   const StatementShape& shape = options.shape;
   if (content == billing::proof_magic) {
-    if (options.chips.empty() && shape.month.empty())
+    if (options.chips.empty() && shape.month.empty()) {
       return check_statement(
           input, {options.file, options.trust, options.prices, shape.by, shape.csv, shape.html},
           session);
+    }
     return refuse(errc::usage_wrong, options.chips.empty() ? "--month" : "--chip",
                   "The proof of a statement names its own period and GPUs. Pass the fleet's "
                   "fingerprint with --trust.");

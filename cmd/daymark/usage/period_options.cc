@@ -28,8 +28,8 @@ Outcome<billing::ZoneOffset> zone_offsets(const std::string& zone) {
                   "Expected a name such as Europe/Berlin or an offset such as +08:00, not " + zone +
                       ". Names are case-sensitive, and need the tzdata package.");
   }
-  ::setenv("TZ", (":" + file).c_str(),
-           1);  // NOLINT(concurrency-mt-unsafe): there is no other thread yet
+  // NOLINTNEXTLINE(concurrency-mt-unsafe): there is no other thread yet
+  ::setenv("TZ", (":" + file).c_str(), 1);
   ::tzset();
   return [](UnixMillis time) {
     const std::time_t second = time.value / 1000;

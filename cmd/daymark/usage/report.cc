@@ -102,18 +102,20 @@ Outcome<Exit> export_usage(ReportOptions options, const Session& session) {
 Outcome<void> check_report_columns(const StatementShape& shape) {
   const std::vector<std::string> known = column_names(shape);
   for (const std::string& name : shape.by) {
-    if (std::ranges::count(known, name) == 0)
+    if (std::ranges::count(known, name) == 0) {
       return refuse(errc::usage_wrong, "--by",
                     "Only the proof of a statement has the column " + name + ".");
+    }
   }
   return {};
 }
 
 void add_shape_options(CLI::App& command, StatementShape& shape) {
   std::vector<std::string> columns = column_names(shape);
-  for (const std::string_view name : billing::column_names)
+  for (const std::string_view name : billing::column_names) {
     if (shape.takes_statements && std::ranges::count(columns, name) == 0)
       columns.emplace_back(name);
+  }
   command.add_option("--month", shape.month,
                      "Month to report (UTC), for example 2026-12 (default: all months)");
   command

@@ -37,9 +37,10 @@ struct WriteStatementOptions {
 Outcome<crypto::SeriesOpener> usage_key_opener(std::vector<std::string> files, Language language) {
   if (files.empty()) {
     files.push_back(installation::Directory(home_folder()).usage_key());
-    if (std::error_code none; !std::filesystem::exists(files.front(), none))
+    if (std::error_code none; !std::filesystem::exists(files.front(), none)) {
       return refuse(errc::usage_wrong, "--usage-key",
                     usage_phrase::statement_needs_key.format(language));
+    }
   }
   std::vector<crypto::ExchangeSecretKey> keys;
   for (const std::string& file : files) {
@@ -51,9 +52,10 @@ Outcome<crypto::SeriesOpener> usage_key_opener(std::vector<std::string> files, L
 Outcome<void> check_collecting(const authority::AuthorityClient& server, const Session& session) {
   DAYMARK_TRY(const std::string stored, server.get("/usage/collection"));
   const Result<billing::Collection> collection = billing::parse_collection(bytes_of(stored));
-  if (!collection)
+  if (!collection) {
     return refuse(errc::usage_wrong, server.url(),
                   usage_phrase::statement_not_collected.format(session.language()));
+  }
   DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), server.url()));
   if (!collection->reader) {
@@ -80,9 +82,10 @@ Outcome<std::vector<std::string>> write_statement_files(
       write_text(name + ".html", report::render_statement_page(statement, proof, language)));
   DAYMARK_CHECK(write_text(name + ".csv", to_csv(statement)));
   std::vector out{name + ".html", name + ".csv", name + ".proof"};
-  if (prices)
+  if (prices) {
     DAYMARK_CHECK(write_text(out.emplace_back(name + ".focus.csv"),
                              to_focus(statement, statement.tables.back(), *prices)));
+  }
   return out;
 }
 
@@ -114,9 +117,10 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   DAYMARK_CHECK(check_collecting(server, session));
   DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys, language));
   Outcome<client::WrittenStatement> written = client::write_statement(server, order, opener);
-  if (!written && written.error().error.code == errc::seal_not_opened)
+  if (!written && written.error().error.code == errc::seal_not_opened) {
     return refuse(errc::seal_not_opened, written.error().subject,
                   usage_phrase::statement_other_key.format(language));
+  }
   if (!written) return std::unexpected(std::move(written).error());
   const billing::Statement& statement = written->proven.statement();
   DAYMARK_TRY(const std::vector<std::string> files,

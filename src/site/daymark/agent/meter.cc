@@ -72,10 +72,9 @@ Outcome<MeterReading> replay_meter(const ReplayMeterOptions& options, Clock& clo
         std::vector<governor::UsageRequest> out;
         while (replay->is_due(now)) {
           out.push_back(reading_of(*replay, status.job));
-          if (options.on_activity) {
-            options.on_activity({{out.back().start, out.back().end},
-                                 replay->intervals[replay->handed_out].activity});
-          }
+          const usage::Activity& activity = replay->intervals[replay->handed_out].activity;
+          const usage::TimeRange time{out.back().start, out.back().end};
+          if (options.on_activity) options.on_activity({time, activity});
           ++replay->handed_out;
           if (options.again) replay->begin_anew(now);
         }

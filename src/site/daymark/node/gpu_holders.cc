@@ -104,7 +104,7 @@ std::vector<JobHold> GpuHolders::assigned_holds(std::size_t gpu, std::span<const
   std::vector<JobHold> out;
   std::set<JobId> outside(gated.begin(), gated.end());
   for (const JobNote& note : notes) {
-    std::vector<JobHold> parts = parts_in(note, gpu);
+    const std::vector<JobHold> parts = parts_in(note, gpu);
     if (parts.empty() || ends_.has_ended(note)) continue;
     std::vector<JobId> jobs;
     for (const JobId& job : gated)
@@ -144,9 +144,10 @@ std::vector<JobHold> GpuHolders::parts_in(const JobNote& note, std::size_t gpu) 
     if (gpu_of(device) == card.name) add(device, card.devices);
   }
   if (has_known_device) return out;
-  for (const unsigned index : note.gpus)
+  for (const unsigned index : note.gpus) {
     if (index / devices_per_card_ == gpus_[gpu].number)
       add(std::to_string(index), devices_per_card_);
+  }
   return out;
 }
 

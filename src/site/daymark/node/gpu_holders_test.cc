@@ -72,9 +72,10 @@ class GpuHoldersTest : public ::testing::Test {
     reading.job = holders->holder_of(0, &driver, 0);
     labels = usage::read_job_labels(home.labels()).value();
     Seconds out;
-    for (const governor::UsageRequest& part : holders->divide({reading}))
+    for (const governor::UsageRequest& part : holders->divide({reading})) {
       out[part.job == JobId{} ? "free" : labels.at(part.job).account] +=
           part.use.chip_millis.value / 1000;
+    }
     return out;
   }
 

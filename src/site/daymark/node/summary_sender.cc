@@ -81,9 +81,10 @@ Outcome<void> SummarySender::collect_verdicts(const SenderRound& round) {
       unsent_.insert(posted.previous);
     if (verdict->finding == Errc{}) resent_.erase(posted.previous);
     if (verdict->error == Errc{}) return true;
-    if (verdict->error != errc::authority_rate)
+    if (verdict->error != errc::authority_rate) {
       out = refuse(verdict->error, fmt::format("usage summary of {:.10}",
                                                to_rfc3339(billing::range_of_day(day).start)));
+    }
     if (verdict->error == errc::authority_document_old || verdict->error == errc::ledger_interval)
       return true;
     unsent_.insert(day);

@@ -59,9 +59,10 @@ class SummarySenderTest : public ::testing::Test {
       ByteArray<ledger::record_size_max> space{};
       EXPECT_TRUE(file.append(ledger::encode(record, space).value()));
     }
-    for (int round = 0; round < 8; ++round)
+    for (int round = 0; round < 8; ++round) {
       problems +=
           sender->step({device.chip.id, now, counted_until, has_left, false, &*sealer}) ? 0 : 1;
+    }
   }
 
   [[nodiscard]] billing::Coverage stored() const {

@@ -52,9 +52,10 @@ std::string largest_html(const billing::Table& table,
                          std::span<const std::vector<std::string>> rows) {
   constexpr std::size_t bars_max = 12;
   std::vector<std::pair<Millis, std::size_t>> lines;
-  for (std::size_t i = 0; i < table.lines.size(); ++i)
+  for (std::size_t i = 0; i < table.lines.size(); ++i) {
     if (table.lines[i].state == billing::State::allocated)
       lines.emplace_back(table.lines[i].use.held, i);
+  }
   std::ranges::stable_sort(lines, std::greater{}, &std::pair<Millis, std::size_t>::first);
   lines.resize(std::min(lines.size(), bars_max));
   std::string out;
@@ -71,9 +72,10 @@ std::string largest_html(const billing::Table& table,
 std::string cells_html(std::span<const std::string> cells, std::string_view tag,
                        std::size_t names) {
   std::string out;
-  for (std::size_t i = 0; i < cells.size(); ++i)
+  for (std::size_t i = 0; i < cells.size(); ++i) {
     out +=
         fmt::format("<{0}{1}>{2}</{0}>", tag, i > names ? R"( class="n")" : "", escape(cells[i]));
+  }
   return out;
 }
 

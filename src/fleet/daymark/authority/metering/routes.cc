@@ -48,6 +48,15 @@ Outcome<std::optional<std::uint64_t>> each_member(Authority& authority, Document
   }
 }
 
+std::vector<Byte> print_gpu_summaries(ByteView member, const StoredDays& days) {
+  return cbor::encode([&](cbor::Writer& out) {
+    out.open_array(1 + days.documents.size());
+    out.put_bytes(member);
+    for (const Document& day : days.documents)
+      out.put_bytes(day.body);
+  });
+}
+
 Document commitment_document(ByteView entry, UnixMillis now) {
   const Digest hash = crypto::sha256(entry);
   return {DocumentKind::usage_commitment,
@@ -114,23 +123,14 @@ Outcome<net::HttpResponse> post_summaries(Authority& authority, const RouteCall&
   DAYMARK_TRY(const billing::Scope scope, scope_in(authority, call));
   DAYMARK_TRY(const std::uint64_t after, number_in(call, "after"));
   net::HttpResponse out = joining::cbor_response({});
-  const auto append = [&](const std::function<void(cbor::Writer&)>& write) {
-    out.body += text_of(cbor::encode(write));
-  };
   const auto take = [&](ByteView member, const billing::Member& /*gpu*/, const StoredDays& days) {
-    append([&](cbor::Writer& writer) {
-      writer.open_array(1 + days.documents.size());
-      writer.put_bytes(member);
-    });
-    for (const Document& day : days.documents) {
-      append([&](cbor::Writer& writer) { writer.open_bytes(day.body.size()); });
-      out.body += text_of(day.body);
-    }
+    out.body += text_of(print_gpu_summaries(member, days));
     return out.body.size() < page_bytes;
   };
   DAYMARK_TRY(const auto next,
               each_member(authority, DocumentKind::usage_summary, scope.range(), after, take));
-  append([&](cbor::Writer& writer) { next ? writer.put_unsigned(*next) : writer.put_null(); });
+  out.body += text_of(cbor::encode(
+      [&](cbor::Writer& writer) { next ? writer.put_unsigned(*next) : writer.put_null(); }));
   return out;
 }
 

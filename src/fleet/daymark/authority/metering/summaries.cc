@@ -98,9 +98,10 @@ Outcome<StoredDays> stored_days(Records& records, DocumentKind kind, const billi
                          {kind, chip, day_subject(billing::day_of(range.start)), day_subject(last),
                           billing::period_days_max + 2},
                          out));
-  if (out.heads.empty() || out.heads.back().head.until < gpu.in_fleet(range).end)
+  if (out.heads.empty() || out.heads.back().head.until < gpu.in_fleet(range).end) {
     DAYMARK_CHECK(add_days(
         records, {kind, chip, day_subject(last + 1), day_subject(billing::day_max), 1}, out));
+  }
   return out;
 }
 

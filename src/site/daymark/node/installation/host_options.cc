@@ -13,9 +13,9 @@ namespace daymark::installation {
 namespace {
 
 struct HostOption {
-  const char* field;
-  const char* flag;
-  std::string HostOptions::* value;
+  const char* field = nullptr;
+  const char* flag = nullptr;
+  std::string HostOptions::* value = nullptr;
   bool is_optional = false;  ///< Files of earlier releases lack it.
 };
 

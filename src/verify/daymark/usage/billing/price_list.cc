@@ -87,13 +87,15 @@ Outcome<PriceList> PriceList::parse(std::string bytes, std::string subject) {
       return wrong_price_row(table, "the row names no model");
     DAYMARK_TRY(entry.price, price_in_row(table));
     DAYMARK_TRY(const std::string currency, currency_in_row(table));
-    if (!out.entries_.empty() && currency != out.currency_)
+    if (!out.entries_.empty() && currency != out.currency_) {
       return wrong_price_row(table, fmt::format("the currency is {}, but earlier rows have {}",
                                                 currency, out.currency_));
+    }
     const auto [place, is_new] = places.try_emplace(entry.words, out.entries_.size());
-    if (!is_new && out.entries_[place->second].price != entry.price)
+    if (!is_new && out.entries_[place->second].price != entry.price) {
       return wrong_price_row(table, fmt::format("line {} has another price for this model",
                                                 out.entries_[place->second].line));
+    }
     out.currency_ = currency;
     out.entries_.push_back(std::move(entry));
   }

@@ -138,9 +138,7 @@ TEST_F(StatementProofTest, NoChangeOrTruncationGivesAnotherStatement) {
       std::string changed = proof;
       changed[at] ^= 1;
       const Outcome<ProvenStatement> proven = verified(changed);
-      if (proven) {
-        EXPECT_EQ(to_json(proven->statement(), Language::english), expected) << at;
-      }
+      EXPECT_TRUE(!proven || to_json(proven->statement(), Language::english) == expected) << at;
       EXPECT_FALSE(at % 10 == 0 && verified(proof.substr(0, at))) << at;
     }
     EXPECT_FALSE(verified(proof + proof.substr(proof_magic.size())));

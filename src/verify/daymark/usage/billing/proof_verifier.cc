@@ -149,12 +149,14 @@ class ProofVerifier::State {
                 about(parse_member(encoded), fmt::format("GPU number {}", head_.gpus() + 1)));
     if (!seen_.insert(out.key).second)
       return refuse(errc::usage_proof_form, name_of(out), "It is listed twice.");
-    if (out.enrolment)
+    if (out.enrolment) {
       DAYMARK_CHECK(
           about(verify_enrolment(*out.enrolment, out), "the enrolment of " + name_of(out)));
-    if (out.departure)
+    }
+    if (out.departure) {
       DAYMARK_CHECK(
           about(verify_departure(*out.departure, out), "the departure of " + name_of(out)));
+    }
     if (!out.enrolment || (out.left != UnixMillis{} && !out.departure)) ++out_.gpus_without_orders;
     return out;
   }

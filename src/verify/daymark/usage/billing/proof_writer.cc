@@ -19,17 +19,16 @@ std::vector<Label> hide_others(Hours& hours, const HashedLabels& all, const std:
     return share.job != 0 && all.labels[share.job - 1].account == account &&
            !share.time.within(range).empty();
   };
+  const auto new_number = [&](std::uint32_t job) {
+    if (numbers[job] != 0) return numbers[job];
+    out.push_back(all.labels[job - 1]);
+    return numbers[job] = static_cast<std::uint32_t>(out.size());
+  };
   for (Hour& hour : hours) {
     if (std::ranges::none_of(hour.shares, is_own)) hour = {{}, hour_hash(hour, all.hashes)};
     for (Share& share : hour.shares) {
-      if (!is_own(share)) {
-        share = {share.time, 0, {share.use.held}, share_hash(share, all.hashes)};
-        continue;
-      }
-      std::uint32_t& number = numbers[share.job];
-      if (number == 0) out.push_back(all.labels[share.job - 1]);
-      if (number == 0) number = static_cast<std::uint32_t>(out.size());
-      share.job = number;
+      share = is_own(share) ? Share{share.time, new_number(share.job), share.use}
+                            : Share{share.time, 0, {share.use.held}, share_hash(share, all.hashes)};
     }
   }
   return out;

@@ -16,9 +16,10 @@ double Table::cost() const {
 StatementTally::StatementTally(const StatementRequest& request, Statement& out)
     : prices_(request.prices), out_(out), sums_(request.tables.size()) {
   out.days.resize(out.scope.period.days());
-  for (const std::vector<Column>& columns : request.tables)
+  for (const std::vector<Column>& columns : request.tables) {
     out.tables.push_back(
         {columns.empty() ? default_columns(out.account.has_value()) : columns, {}});
+  }
   if (prices_ != nullptr) out.currency = prices_->currency();
 }
 

@@ -282,9 +282,10 @@ Digest hours_hash(const Hours& hours, std::span<const Digest> labels) {
 Result<void> check_hours(const SummaryHead& head, const Hours& hours,
                          std::span<const Digest> labels) {
   if (hours_hash(hours, labels) != head.hours) return fail(errc::ledger_not_counted);
-  for (std::size_t i = 0; i < hours.size(); ++i)
+  for (std::size_t i = 0; i < hours.size(); ++i) {
     if (!hours.at(i).hidden)
       DAYMARK_CHECK(check_hour(head, hours.at(i), range_of_hour(head.day, i)));
+  }
   return ok();
 }
 

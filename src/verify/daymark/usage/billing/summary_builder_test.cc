@@ -12,6 +12,13 @@ using order::testing::verdict;
 using testing::first_midnight;
 using testing::Recording;
 
+void add_held(const Hour& hour, std::span<const Label> labels, std::map<std::string, Millis>& out) {
+  for (const Share& share : hour.shares) {
+    Millis& sum = out[share.job == 0 ? "" : labels[share.job - 1].account];
+    sum = sum + share.use.held;
+  }
+}
+
 /// The time that each account holds in the summaries, which must be valid.
 std::map<std::string, Millis> held_in(const std::map<Day, Summary>& days) {
   std::map<std::string, Millis> out;
@@ -19,12 +26,8 @@ std::map<std::string, Millis> held_in(const std::map<Day, Summary>& days) {
     const Result<Summary> read = parse_summary(print_summary(summary));
     EXPECT_EQ(verdict(read), "ok");
     EXPECT_TRUE(read == summary);
-    for (const Hour& hour : summary.hours) {
-      for (const Share& share : hour.shares) {
-        Millis& sum = out[share.job == 0 ? "" : summary.labels[share.job - 1].account];
-        sum = sum + share.use.held;
-      }
-    }
+    for (const Hour& hour : summary.hours)
+      add_held(hour, summary.labels, out);
   }
   return out;
 }
@@ -93,42 +96,53 @@ TEST(SummaryBuilder, ADayWithTooManyJobsStillFitsIntoAnUpload) {
   EXPECT_TRUE(parse_upload(testing::upload_of(day, gpu.chip, {{9}}, random)));
 }
 
-/// However the records arrive, each version of a day extends the one before, and nothing is lost.
+Recording random_recording(std::minstd_rand& draw) {
+  const auto below = [&](std::int64_t end) { return static_cast<std::int64_t>(draw()) % end; };
+  const std::vector<std::string> names{"", "a", "b", "c"};
+  Recording out;
+  for (UnixMillis at = first_midnight - hours(3) + Millis{below(60'000)};
+       at < first_midnight + hours(3);) {
+    const Millis length = minutes(1 + below(50));
+    const auto first = names.begin() + below(4);
+    out.run(at, length, {first, first + 1 + below(names.end() - first)});
+    at = at + length + Millis{below(4) == 0 ? below(900'000) : 0};
+  }
+  return out;
+}
+
+/// Each version of a day must extend the one before.
+std::map<Day, Summary> summarised_in_pieces(const Recording& gpu, std::minstd_rand& draw) {
+  crypto::SeededRandom random(1);
+  std::map<Day, Summary> days;
+  for (std::size_t count = 0; count < gpu.records.size();) {
+    count = std::min<std::size_t>(count + (draw() % 90U), gpu.records.size());
+    SummaryInput input = gpu.input();
+    input.records = input.records.first(count);
+    input.whole_hours = count < gpu.records.size() && draw() % 2U == 0;
+    for (const Summary& next : extend_summaries(
+             days.empty() ? std::nullopt : std::optional(days.rbegin()->second), input)) {
+      const auto before = testing::upload_of(days.try_emplace(next.head.day, next).first->second,
+                                             gpu.chip, {{9}}, random);
+      const auto after = testing::upload_of(days[next.head.day] = next, gpu.chip, {{9}}, random);
+      EXPECT_TRUE(extends(parse_upload(after).value(), parse_upload(before).value()));
+    }
+  }
+  return days;
+}
+
 TEST(SummaryBuilder, RandomJobsInRandomPiecesAddUp) {
   for (unsigned seed = 1; seed <= 4; ++seed) {
+    SCOPED_TRACE(seed);
     std::minstd_rand draw(seed);
-    crypto::SeededRandom random(seed);
-    const std::vector<std::string> names{"", "a", "b", "c"};
-    Recording gpu;
-    for (UnixMillis at = first_midnight - hours(3) + Millis{static_cast<int>(draw() % 60'000U)};
-         at < first_midnight + hours(3);) {
-      const Millis length = minutes(1 + (draw() % 50U));
-      const auto first = names.begin() + (draw() % 4U);
-      gpu.run(at, length,
-              {first, first + 1 + (draw() % static_cast<unsigned>(names.end() - first))});
-      at = at + length + Millis{draw() % 4U == 0 ? static_cast<int>(draw() % 900'000U) : 0};
-    }
-    std::map<Day, Summary> days;
-    for (std::size_t count = 0; count < gpu.records.size();) {
-      count = std::min<std::size_t>(count + (draw() % 90U), gpu.records.size());
-      SummaryInput input = gpu.input();
-      input.records = input.records.first(count);
-      input.whole_hours = count < gpu.records.size() && draw() % 2U == 0;
-      for (const Summary& next : extend_summaries(
-               days.empty() ? std::nullopt : std::optional(days.rbegin()->second), input)) {
-        const auto before = testing::upload_of(days.try_emplace(next.head.day, next).first->second,
-                                               gpu.chip, {{9}}, random);
-        const auto after = testing::upload_of(days[next.head.day] = next, gpu.chip, {{9}}, random);
-        EXPECT_TRUE(extends(parse_upload(after).value(), parse_upload(before).value())) << seed;
-      }
-    }
-    std::map<std::string, Millis> held = held_in(days);
+    Recording gpu = random_recording(draw);
+    std::map<std::string, Millis> held = held_in(summarised_in_pieces(gpu, draw));
     std::map<std::string, std::int64_t> truth;
-    for (const ledger::UsageRecord& record : gpu.records)
+    for (const ledger::UsageRecord& record : gpu.records) {
       truth[record.job == JobId{} ? "" : gpu.labels[record.job].account] +=
           (record.end - record.start).value;
+    }
     for (const auto& [account, millis] : truth)
-      EXPECT_LE(std::abs(held[account].value - millis), 20) << seed << account;
+      EXPECT_LE(std::abs(held[account].value - millis), 20) << account;
   }
 }
 
