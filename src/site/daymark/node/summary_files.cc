@@ -61,12 +61,14 @@ Outcome<SummaryFiles::Extension> SummaryFiles::extend(const std::set<billing::Da
                                     goal.whole_hours && !out.has_more,
                                     out.has_more ? std::nullopt : goal.closed_until};
   for (const billing::Summary& summary : extend_summaries(std::move(latest), input)) {
-    DAYMARK_CHECK(make_folder(sources_.directory));
-    DAYMARK_CHECK(write_file(path_of(summary.head.day), print_summary(summary), FileMode::secret));
+    out.written = make_folder(sources_.directory);
+    if (out.written)
+      out.written = write_file(path_of(summary.head.day), print_summary(summary), FileMode::secret);
+    if (!out.written) break;
     out.days.push_back(summary.head.day);
     out.until = summary.head.until;
   }
-  out.has_more = out.has_more && !out.days.empty();
+  out.has_more = out.has_more && out.written && !out.days.empty();
   return out;
 }
 

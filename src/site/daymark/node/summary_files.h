@@ -29,7 +29,8 @@ class SummaryFiles {
   struct Extension {
     std::vector<billing::Day> days;  ///< Those that have changed.
     UnixMillis until;
-    bool has_more = false;  ///< One call reads about a week of records, and there are more.
+    bool has_more = false;       ///< One call reads about a week of records, and there are more.
+    Outcome<void> written = {};  ///< If it is an error, the days after `days` are left for later.
   };
 
   explicit SummaryFiles(SummarySources sources) : sources_(std::move(sources)) {}
@@ -43,8 +44,8 @@ class SummaryFiles {
   /// Errors: those of read_file and billing::parse_summary.
   [[nodiscard]] Outcome<billing::Summary> read(billing::Day day) const;
 
-  /// Adds the records that follow the latest intact summary among `days`. Errors:
-  /// errc::file_not_written, and those of reading the records and their labels.
+  /// Adds the records that follow the latest intact summary among `days`. Errors, after
+  /// which no day has changed: those of reading the records and their labels.
   [[nodiscard]] Outcome<Extension> extend(const std::set<billing::Day>& days,
                                           const SummaryGoal& goal) const;
 

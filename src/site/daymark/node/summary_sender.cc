@@ -52,16 +52,12 @@ Outcome<void> SummarySender::summarise(const SenderRound& round) {
   if (!std::exchange(has_more_, false) && !closes && due <= until_) return {};
   SummaryGoal goal{round.chip, !is_urgent};
   if (closes) goal.closed_until = round.now;
-  const Outcome<SummaryFiles::Extension> extended = files_.extend(days_, goal);
-  if (!extended) {
-    // Some of the days may have been written.
-    reader_.reset();
-    return std::unexpected(extended.error());
-  }
-  days_.insert(extended->days.begin(), extended->days.end());
-  unsent_.insert(extended->days.begin(), extended->days.end());
-  until_ = extended->until;
-  has_more_ = extended->has_more;
+  DAYMARK_TRY(const SummaryFiles::Extension extended, files_.extend(days_, goal));
+  days_.insert(extended.days.begin(), extended.days.end());
+  unsent_.insert(extended.days.begin(), extended.days.end());
+  until_ = extended.until;
+  has_more_ = extended.has_more;
+  DAYMARK_CHECK(extended.written);
   has_sent_record_ = has_record;
   if (!closes || has_more_) return {};
   is_closed_ = true;

@@ -121,6 +121,20 @@ TEST_F(SummarySenderTest, CatchesUpAfterAnOutageWithARestart) {
   EXPECT_EQ(stored(), (billing::Coverage{1, 0, hours(50), {}, {}}));
 }
 
+TEST_F(SummarySenderTest, SendsNothingAgainWhileItCannotWrite) {
+  work(hours(1));
+  const std::string obstacle = summaries + "/2026-03-02";
+  ASSERT_TRUE(std::filesystem::create_directory(obstacle));
+  work(days(1));
+  uploads = 0;
+  work(hours(1));
+  EXPECT_EQ(uploads, 0);
+  EXPECT_GT(problems, 0);
+  std::filesystem::remove(obstacle);
+  work(hours(1));
+  EXPECT_EQ(stored(), (billing::Coverage{1, 0, hours(27), {}, {}}));
+}
+
 TEST_F(SummarySenderTest, GivesARestoredAuthorityAndANewKeyAllDaysAgain) {
   work(days(2));
   replace_authority();
