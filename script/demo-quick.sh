@@ -177,7 +177,8 @@ This was a trial: one person held every key, and root on a host can bypass Dayma
 TEXT
 [ "$keep" = 0 ] || echo "The fleet's keys and logs are kept in $work."
 cat <<TEXT
-Report: $(shown "$out/report.html"), and the usage statement: $(shown "$out/statement.html")
+Report: $(shown "$out/report.html")
+Usage statement: $(shown "$out/statement.html")
 Next, monitor this machine's GPUs (or eight simulated ones):
    $program up --detach
 TEXT

@@ -15,6 +15,7 @@ verify=$(grep -E '[0-9a-f]{32}' "$printed")
 [[ $verify == *' verify bundle '* && $verify != *$'\n'* ]] || fail "it prints a full hash outside the command that verifies the bundle"
 bash -c "$verify" >/dev/null || fail "the command that it prints does not verify the bundle"
 [ "$(grep -c '^<tr>' "$(sed -n 's/^Report: //p' "$printed")")" = 9 ] || fail "the report does not summarise the nine steps"
+grep -q physics "$(sed -n 's/^Usage statement: //p' "$printed")" || fail "the statement does not name its account"
 
 # A command that the demo's build leaves out says how to build it.
 if grep -qx DAYMARK_ALL_COMMANDS:BOOL=OFF "$root/build/dev/CMakeCache.txt"; then
