@@ -32,6 +32,15 @@ for name in one two; do
 done
 [ "$failed" = 0 ] || end
 
+# The mock driver lists no processes, so these pods hold their GPUs without using them.
+advance_clock 0s
+advance_clock 2m
+daymark --clock-file "$work/clock" usage statement --from "$(date -u +%F)" --to "$(date -u -d '5 days' +%F)" --by account,namespace,workload,gpu \
+  --out "$work/statement" --json >"$work/statement.json"
+check "the statement bills each pod for its own GPU" jq -e '[.lines[] | select(.state == "allocated" and .gpu_seconds >= 115)]
+  | (map(.gpu) | unique | length) == length and all(.account == "default" and .namespace == "default")
+    and (map(.workload) - ["loader-node"]) == ["one-node", "two-node"]' "$work/statement.json" || cat "$work/statement.json"
+
 declare -A gpu_of=([/dev/nvidia2]=gpu0 [/dev/nvidia0]=gpu1 [/dev/nvidia1]=gpu2)
 suspend_gpu() { # GPU
   local timed=(daymark --clock-file "$work/clock") keys=$DAYMARK_HOME/law/keys

@@ -51,7 +51,7 @@ for script in prolog epilog; do
   printf '#!/bin/sh\nDAYMARK_JOBS=%s exec %s/%s.sh\n' "$jobs" "$kit" $script >"$work/$script"
   chmod +x "$work/$script"
 done
-start_slurm "Prolog=$work/prolog" "Epilog=$work/epilog" PrologFlags=Alloc || {
+start_slurm "Prolog=$work/prolog" "Epilog=$work/epilog" PrologFlags=Alloc JobCompType=jobcomp/filetxt "JobCompLoc=$work/completed" || {
   tail -n 5 "$slurm"/*.log
   finish "slurm: no node starts here"
   exit
@@ -86,6 +86,23 @@ touch "$work/go"
 check "the job succeeds" until_true ended "$job"
 check "its note goes" until_true [ ! -e "$jobs/slurm-$job" ]
 check "the node is free" until_true node_idle
+
+# A statement agrees with Slurm's own accounting. Slurm counts whole seconds, and starts the prolog and the epilog a little later.
+advance_clock 0s
+timed() { sbatch --parsable --output /dev/null --account "$1" --gres="gpu:$2" --wrap "sleep $3"; } # ACCOUNT GPUS SECONDS
+declare -A gpus_of=([$(timed biology 2 14)]=2 [$(timed climate 1 21)]=1 [$(timed biology 1 8)]=1)
+for job in "${!gpus_of[@]}"; do check "job $job succeeds" until_true ended "$job"; done
+advance_clock 1m
+daymark usage statement --from "$(date -u -d yesterday +%F)" --to "$(date -u -d tomorrow +%F)" --by job,user,account,partition --out "$work/statement" \
+  --json >"$work/statement.json"
+accounted() { sed -nE "/^JobId=$job /s/.* $1=([^ (]*).*/\1/p" "$work/completed"; } # FIELD
+for job in "${!gpus_of[@]}"; do
+  elapsed=$(($(date -d "$(accounted EndTime)" +%s) - $(date -d "$(accounted StartTime)" +%s)))
+  check "job $job has Slurm's $elapsed s on each GPU" jq -e --arg job "slurm:$job" --argjson elapsed "$elapsed" --argjson gpus "${gpus_of[$job]}" \
+    --arg names "$(accounted UserId) $(accounted Account) $(accounted Partition)" '[.lines[] | select(.job == $job)]
+    | map([.user, .account, .partition] | join(" ")) == [$names] and (.[0].gpu_seconds / $gpus - $elapsed | . > -6 and . < 6)' "$work/statement.json" ||
+    cat "$work/completed" "$work/statement.csv"
+done
 
 rm -rf "$jobs"
 : >"$jobs"

@@ -89,6 +89,10 @@ spec:
           volumeMounts:
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: state, mountPath: /var/lib/daymark}
+            # These tell the meter which pod holds each GPU, and its name.
+            - {name: cgroups, mountPath: /sys/fs/cgroup, readOnly: true}
+            - {name: device-plugins, mountPath: /var/lib/kubelet/device-plugins, readOnly: true}
+            - {name: pod-logs, mountPath: /var/log/pods, readOnly: true}
       volumes:
         - {name: joining, configMap: {name: joining}}
         - {name: secret, secret: {secretName: host, defaultMode: 0400}}

@@ -99,6 +99,9 @@ spec:
             - {name: state, mountPath: /var/lib/daymark}
             - {name: cgroups, mountPath: /sys/fs/cgroup, readOnly: true}
             - {name: temporary, mountPath: /tmp}
+            # These tell the meter which pod holds each GPU, and its name.
+            - {name: device-plugins, mountPath: /var/lib/kubelet/device-plugins, readOnly: true}
+            - {name: pod-logs, mountPath: /var/log/pods, readOnly: true}
             {{- if .Values.joinSecret }}
             - {name: tokens, mountPath: /tokens, readOnly: true}
             {{- end }}

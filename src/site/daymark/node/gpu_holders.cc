@@ -25,6 +25,7 @@ GpuHolders::GpuHolders(HolderSources sources, usage::JobLabelFile labels, Clock&
       finder_(sources_.directories, std::move(labels), random),
       notes_(sources_.directories.notes),
       ends_(sources_.cgroups, sources_.installation.job_cgroups(), clock),
+      pods_(sources_.kubelet, sources_.cgroups, clock),
       gpus_(sources_.gpus.size()) {
   for (const installation::GovernedChip& gpu : sources_.gpus)
     devices_per_card_ = std::max(devices_per_card_, gpu.devices);
@@ -37,6 +38,7 @@ JobId GpuHolders::holder_of(std::size_t gpu, device::Driver* driver, unsigned nu
   Gpu& own = gpus_[gpu];
   if (driver != nullptr) own.number = number;
   own.holds = assigned_holds(gpu, gated);
+  if (own.holds.empty()) own.holds = pod_holds(gpu);
   if (!own.holds.empty()) return holder_for(own.holds);
   own.holds = own.process_holds;
   if (driver == nullptr) return holder_for(own.holds);
@@ -118,6 +120,18 @@ std::vector<JobHold> GpuHolders::assigned_holds(std::size_t gpu, std::span<const
   }
   for (const JobId& job : outside)
     out.push_back({job});
+  return out;
+}
+
+/// A pod's cgroup exists shortly before the directory that has its name.
+std::vector<JobHold> GpuHolders::pod_holds(std::size_t gpu) {
+  std::vector<JobHold> out;
+  for (JobNote* const pod : pods_.running()) {
+    for (const JobHold& part : parts_in(*pod, gpu)) {
+      if (pod->label.pod_namespace.empty()) pod->label = label_of(pod->label.name);
+      out.push_back({finder_.id_of(pod->label), part.part, part.fraction});
+    }
+  }
   return out;
 }
 

@@ -1,9 +1,9 @@
 // Finds the jobs that hold each GPU of this machine, and their shares of it.
 //
-// A job holds a GPU while the scheduler has assigned it (job_notes.h, job_ends.h) or `gate run` has
-// claimed it (job_claims.h), even while the GPU is idle, because that is how schedulers account. If
-// there is no such job, the jobs come from the cgroups of the processes that have the GPU open
-// (job_names.h). All of this is self-reported by the host.
+// A job holds a GPU while the scheduler has assigned it (job_notes.h, job_ends.h,
+// pod_assignments.h) or `gate run` has claimed it (job_claims.h), even while the GPU is idle,
+// because that is how schedulers account. If there is no such job, the jobs come from the cgroups
+// of the processes that have the GPU open (job_names.h). All of this is self-reported by the host.
 #pragma once
 
 #include <deque>
@@ -17,6 +17,7 @@
 #include "daymark/node/job_finder.h"
 #include "daymark/node/job_shares.h"
 #include "daymark/node/metrics.h"
+#include "daymark/node/pod_assignments.h"
 
 namespace daymark::node {
 
@@ -27,6 +28,7 @@ struct HolderSources {
   JobDirectories directories;
   std::string cgroups = "/sys/fs/cgroup";
   std::string pod_logs = "/var/log/pods";
+  std::string kubelet = "/var/lib/kubelet";
 };
 
 /// A meter labels its readings with a *holder*, and cuts them where the holder changes. That is
@@ -69,6 +71,7 @@ class GpuHolders {
   [[nodiscard]] std::string pod_of(const std::string& job) const;
   [[nodiscard]] std::vector<JobHold> assigned_holds(std::size_t gpu, std::span<const JobId> gated)
       DAYMARK_REQUIRES(mutex_);
+  [[nodiscard]] std::vector<JobHold> pod_holds(std::size_t gpu) DAYMARK_REQUIRES(mutex_);
   [[nodiscard]] std::vector<JobHold> parts_in(const JobNote& note, std::size_t gpu)
       DAYMARK_REQUIRES(mutex_);
   [[nodiscard]] const std::string& gpu_of(const std::string& device) DAYMARK_REQUIRES(mutex_);
@@ -82,6 +85,7 @@ class GpuHolders {
   JobFinder finder_ DAYMARK_GUARDED_BY(mutex_);
   JobNotes notes_ DAYMARK_GUARDED_BY(mutex_);
   JobEnds ends_ DAYMARK_GUARDED_BY(mutex_);
+  PodAssignments pods_ DAYMARK_GUARDED_BY(mutex_);
   std::vector<Gpu> gpus_ DAYMARK_GUARDED_BY(mutex_);
   /// The GPU of each device, for as long as the records stay the same.
   std::map<std::string, std::string> device_gpus_ DAYMARK_GUARDED_BY(mutex_);

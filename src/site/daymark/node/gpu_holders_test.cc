@@ -52,7 +52,8 @@ class GpuHoldersTest : public ::testing::Test {
                                   {{gpu}, nullptr, {}},
                                   {root + "/jobs", root + "/proc"},
                                   root + "/cgroup",
-                                  root + "/pods"},
+                                  root + "/pods",
+                                  root + "/kubelet"},
                     usage::JobLabelFile::open(home.labels()).value(), clock, random);
   }
 
@@ -169,6 +170,29 @@ TEST_F(GpuHoldersTest, PodsAreBilledToTheirNamespaces) {
   driver.pids.push_back(3);
   driver.instances = {{0, 3, {1}}, {1, 1, {2}}, {2, 2, {}}};
   EXPECT_EQ(next_reading(), (Seconds{{"speech", 10}, {"vision", 30}, {"free", 30}}));
+}
+
+TEST_F(GpuHoldersTest, APodHoldsItsGpuWithoutAProcessUntilItsCgroupIsGone) {
+  const auto uid = [](int pod) {
+    return fmt::format("0000000{}-1111-2222-3333-444444444444", pod);
+  };
+  const auto cgroup = [&](int pod) { return root + "/cgroup/kubepods/burstable/pod" + uid(pod); };
+  std::string entries;
+  for (const auto& [pod, name] : {std::pair{1, "vision"}, {2, "speech"}, {3, "ended"}}) {
+    ASSERT_TRUE(make_folder(fmt::format("{}/pods/{}_notebook-0_{}", root, name, uid(pod))));
+    ASSERT_TRUE(pod == 3 || make_folder(cgroup(pod)));
+    entries += fmt::format(
+        R"(,{{"PodUID":"{}","ResourceName":"nvidia.com/gpu","DeviceIDs":{{"0":["GPU-a::{}"]}}}})",
+        uid(pod), pod);
+  }
+  ASSERT_TRUE(make_folder(root + "/kubelet/device-plugins"));
+  ASSERT_TRUE(write_text(root + "/kubelet/device-plugins/kubelet_internal_checkpoint",
+                         R"({"Data":{"PodDeviceEntries":[)" + entries.substr(1) + "]}}"));
+  EXPECT_EQ(next_reading(), (Seconds{{"speech", 35}, {"vision", 35}}));
+  std::filesystem::remove(cgroup(1));
+  EXPECT_EQ(next_reading(), (Seconds{{"speech", 70}}));
+  std::filesystem::remove(cgroup(2));
+  EXPECT_EQ(next_reading(), (Seconds{{"free", 70}}));
 }
 
 }  // namespace

@@ -28,20 +28,21 @@ bool may_have_children(const std::string& directory) {
   return ::stat(directory.c_str(), &status) == 0 && status.st_nlink != 2;
 }
 
-/// Slurm's own cgroup is at most three levels deep, as in unified/system.slice/slurmstepd.scope.
-/// Cgroups that are delegated to a user are left out, or a user could end a job's billing by
-/// creating and removing a cgroup with its name.
-CgroupsByJob find_slurm_cgroups(const std::string& root) {
+/// A scheduler's own cgroup is at most three levels deep, as in
+/// unified/system.slice/slurmstepd.scope. Cgroups that are delegated to a user are left out, or a
+/// user could end a job's billing by creating and removing a cgroup with its name.
+CgroupsByJob find_job_cgroups(const std::string& root) {
   constexpr std::size_t directories_max = 4096;
-  constexpr std::ptrdiff_t slurm_depth_max = 3;
+  constexpr std::ptrdiff_t scheduler_depth_max = 3;
   CgroupsByJob out;
   std::vector<std::string> found{root};
   for (std::size_t i = 0; i < found.size() && i < directories_max; ++i) {
     const std::string path = found[i].substr(root.size());
-    const bool is_slurm = path.contains("slurm");
-    const std::string job = is_slurm ? job_in_groups("0::" + path) : "";
+    const bool is_scheduler = path.contains("slurm") || path.contains("kubepods");
+    const std::string job = is_scheduler ? job_in_groups("0::" + path) : "";
     if (!job.empty()) out.try_emplace(job, found[i]);
-    if (!job.empty() || (!is_slurm && std::ranges::count(path, '/') >= slurm_depth_max)) continue;
+    if (!job.empty() || (!is_scheduler && std::ranges::count(path, '/') >= scheduler_depth_max))
+      continue;
     if (!may_have_children(found[i]) || (i > 0 && os::cgroup_delegate(found[i]))) continue;
     std::ranges::move(os::child_cgroups(found[i]), std::back_inserter(found));
   }
@@ -80,15 +81,20 @@ bool JobEnds::has_ended(const JobNote& note) {
   }
   // A search that is far in the future means that the clock was set back.
   if (now < job.search_at && job.search_at - now <= job.pause) return false;
-  job.cgroup = cgroup_of(note, find_slurm_cgroups(cgroups_));
+  job.cgroup = cgroup_of(note, find_job_cgroups(cgroups_));
   job.search_at = now + job.pause;
   job.pause = std::min(job.pause + job.pause, minutes(1));
   if (!job.cgroup.empty()) save();
   return false;
 }
 
+bool JobEnds::has_cgroup(const JobNote& note) {
+  return !has_ended(note) && !jobs_.at(run_of(note)).cgroup.empty();
+}
+
 /// Job records do not survive a reboot, so the file need not either.
 void JobEnds::save() const {
+  if (state_file_.empty()) return;
   std::string text;
   for (const auto& [run, job] : jobs_)
     if (!job.cgroup.empty()) text += fmt::format("{}\n{}\n", run, job.cgroup);

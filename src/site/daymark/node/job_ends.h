@@ -1,7 +1,7 @@
 // Notices that a job has ended although its record is still there, as after a missed epilog.
 //
-// Slurm creates a cgroup for each job and removes it when the job ends. A job whose cgroup was
-// never seen lasts as long as its record.
+// Slurm and the kubelet create a cgroup for each job and remove it when the job ends. A job whose
+// cgroup was never seen lasts as long as its record.
 #pragma once
 
 #include <map>
@@ -17,11 +17,14 @@ namespace daymark::node {
 class JobEnds {
  public:
   /// `cgroups` is the directory below which the cgroup file systems are mounted. `state_file` keeps
-  /// the cgroups that were seen across a restart. `clock` must outlive this object.
+  /// the cgroups that were seen across a restart, unless it is empty. `clock` must outlive this
+  /// object.
   JobEnds(std::string cgroups, std::string state_file, Clock& clock);
 
   /// True if the job was seen to have a cgroup, and it does not exist now.
   [[nodiscard]] bool has_ended(const JobNote& note);
+
+  [[nodiscard]] bool has_cgroup(const JobNote& note);
 
   /// Frees the memory of jobs whose records are gone.
   void forget_others(std::span<const JobNote> notes);

@@ -15,7 +15,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t checkpoint_max = std::size_t{16} << 20U;
 constexpr std::size_t unnamed_max = 4096;
 constexpr Millis query_timeout = seconds(2);
 constexpr Millis refresh_interval = seconds(5);
@@ -46,7 +45,7 @@ void Kubelet::notice(const std::string& uid) {
 
 Outcome<void> Kubelet::read_checkpoint() {
   if (std::error_code none; !fs::exists(checkpoint_file_, none)) return {};
-  DAYMARK_TRY(const std::string text, read_text(checkpoint_file_, checkpoint_max));
+  DAYMARK_TRY(const std::string text, read_text(checkpoint_file_, node::device_checkpoint_max));
   DAYMARK_TRY(checkpoint_, about(parse_device_checkpoint(text), checkpoint_file_));
   return {};
 }

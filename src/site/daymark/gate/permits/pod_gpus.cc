@@ -23,10 +23,6 @@ bool is_gpu_resource(const PodDevice& device) {
          device.resource.contains("ascend");
 }
 
-std::string physical_id(const PodDevice& device) {
-  return device.id.substr(0, device.id.find("::"));
-}
-
 std::string suggested_file(const PodDevice& device) {
   static const std::array<IdForm, 4> forms{{
       // GKE's device plugin, also for MIG instances and shared GPUs.

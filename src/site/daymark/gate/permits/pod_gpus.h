@@ -10,9 +10,6 @@ namespace daymark::permits {
 /// Whether the device is a GPU according to the name of its resource or driver.
 [[nodiscard]] bool is_gpu_resource(const PodDevice& device);
 
-/// The ID without the suffix that numbers the replicas of a shared GPU, as in "GPU-3f2c…::2".
-[[nodiscard]] std::string physical_id(const PodDevice& device);
-
 /// The device file that the ID suggests, such as "/dev/davinci3" for "Ascend910-3", or an empty
 /// string. It can be wrong, because Volcano and HAMi give the container another device.
 [[nodiscard]] std::string suggested_file(const PodDevice& device);

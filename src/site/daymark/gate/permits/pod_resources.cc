@@ -7,7 +7,6 @@
 #endif
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_node.h"
 #include "daymark/gate/permits/errors.h"
 
 namespace daymark::permits {
@@ -59,34 +58,6 @@ void add_container(std::string_view container, PodDevices& out) {
 }
 #endif
 
-/// The IDs are grouped by NUMA node.
-Outcome<void> add_entry(const JsonNode& entry, std::map<std::string, PodDevices>& out) {
-  DAYMARK_TRY(const JsonNode uid_field, entry.at("PodUID"));
-  DAYMARK_TRY(const std::string uid, uid_field.text());
-  DAYMARK_TRY(const JsonNode resource_field, entry.at("ResourceName"));
-  DAYMARK_TRY(const std::string resource, resource_field.text());
-  DAYMARK_TRY(const JsonNode groups_field, entry.at("DeviceIDs"));
-  DAYMARK_TRY(const std::vector<JsonNode::Field> groups, groups_field.fields());
-  for (const auto& [node, group] : groups) {
-    DAYMARK_TRY(const std::vector<std::string> ids, group.texts());
-    for (const std::string& id : ids)
-      out[uid].insert({resource, id});
-  }
-  return {};
-}
-
-Outcome<std::map<std::string, PodDevices>> read_checkpoint(std::string_view json) {
-  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(json, {"checkpoint"}));
-  DAYMARK_TRY(const JsonNode data, document.root().at("Data"));
-  std::map<std::string, PodDevices> out;
-  const std::optional<JsonNode> list = data.find("PodDeviceEntries");
-  if (!list || list->is_null()) return out;
-  DAYMARK_TRY(const std::vector<JsonNode> entries, list->items());
-  for (const JsonNode& entry : entries)
-    DAYMARK_CHECK(add_entry(entry, out));
-  return out;
-}
-
 }  // namespace
 
 #ifdef DAYMARK_REDUCED
@@ -112,7 +83,7 @@ Result<std::multimap<std::string, PodDevices>> parse_pod_resources(std::string_v
 #endif
 
 Result<std::map<std::string, PodDevices>> parse_device_checkpoint(std::string_view json) {
-  auto out = read_checkpoint(json);
+  auto out = node::read_device_checkpoint(json);
   if (!out) return fail(errc::permits_kubelet);
   return *std::move(out);
 }
