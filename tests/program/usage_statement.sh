@@ -65,6 +65,7 @@ proof=usage-$year-06-biology.proof
 customer() { DAYMARK_HOME=$work/nowhere json "$1" "$2" usage check "${@:3}"; }
 customer 0 '.result == "verified" and ([.lines[].job] == ["slurm:1", "slurm:3"])' "$proof" --trust "$fingerprint" --csv again.csv
 check "the customer gets the same lines" cmp again.csv "usage-$year-06-biology.csv"
+json 0 '.result == "verified"' verify "$proof" --trust "$fingerprint"
 customer 3 '.result == "consistent"' - <"$proof"
 customer 1 '.result == "refused"' "$proof" --trust "$(printf '%064d' 0)"
 LC_ALL=C sed 's/user3/user4/' "$proof" >changed.proof
@@ -89,4 +90,13 @@ json 0 '.collecting | not' usage collect --off
 advance_clock 0s
 advance_clock 30m
 json 3 '.time.unmetered_seconds > 3500' usage statement --month "$year-07" --usage-key billing.key
+
+# The host's own proof has what it did not send.
+succeeds daymark usage export --out host.proof
+july=(usage statement --month "$year-07" --usage-key billing.key --include host.proof)
+json 3 ".time.unmetered_seconds < 300 and $(hours '.account == "biology"' 0.92)" "${july[@]}"
+json 3 .account "${july[@]}" --account biology --out july
+check "an account's part of it names nobody else" bash -c '! grep -qa "climate\|user2" july.proof'
+customer 3 ".result == \"verified\" and $(hours true 0.92)" july.proof --trust "$fingerprint"
+json 3 '.error.text | contains("prices.csv")' "${july[@]}" prices.csv
 finish

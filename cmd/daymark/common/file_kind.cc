@@ -11,6 +11,7 @@
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/order/charter.h"
 #include "daymark/order/order_file.h"
+#include "daymark/usage/billing/proof_format.h"
 
 namespace daymark::cli {
 
@@ -35,7 +36,10 @@ const std::vector<Beginning>& beginnings() {
   static const FileKind credential{"a credential", "use it with --credential", {}};
   static const FileKind proof{"a log inclusion proof", "see daymark log verify", {}};
   static const FileKind chain{"a certificate chain", "use it with --chain", {}};
-  static const std::vector<Beginning> all{{"daymark-opening-key", opening},
+  static const FileKind statement{
+      "the proof of a usage statement", "see daymark usage check", {"usage", "check"}};
+  static const std::vector<Beginning> all{{billing::proof_magic, statement},
+                                          {"daymark-opening-key", opening},
                                           {"daymark-credential-", credential},
                                           {"c2sp.org/tlog-proof", proof},
                                           {"-----BEGIN CERTIFICATE", chain}};

@@ -31,22 +31,29 @@ struct WriteStatementOptions {
   std::string prices;
   std::string out;
   std::vector<std::string> keys;
+  std::vector<std::string> included;
   AuthorityAccess authority;
 };
 
-Outcome<crypto::SeriesOpener> usage_key_opener(std::vector<std::string> files, Language language) {
-  if (files.empty()) {
-    files.push_back(installation::Directory(home_folder()).usage_key());
-    if (std::error_code none; !std::filesystem::exists(files.front(), none)) {
-      return refuse(errc::usage_wrong, "--usage-key",
-                    usage_phrase::statement_needs_key.format(language));
-    }
-  }
+/// It has no key if none is given and this machine has none, because hosts' proofs need none.
+Outcome<crypto::SeriesOpener> usage_key_opener(std::vector<std::string> files) {
+  const std::string own = installation::Directory(home_folder()).usage_key();
+  if (std::error_code none; files.empty() && std::filesystem::exists(own, none))
+    files.push_back(own);
   std::vector<crypto::ExchangeSecretKey> keys;
   for (const std::string& file : files) {
     DAYMARK_TRY(keys.emplace_back(), crypto::read_opening_key(file));
   }
   return crypto::SeriesOpener(std::move(keys));
+}
+
+Outcome<billing::HostProofs> read_host_proofs(const std::vector<std::string>& files) {
+  billing::HostProofs out;
+  for (const std::string& file : files) {
+    DAYMARK_TRY(std::vector<Byte> content, read_file(file, usage::usage_proof_max));
+    DAYMARK_CHECK(out.add(file, std::move(content)));
+  }
+  return out;
 }
 
 Outcome<void> check_collecting(const authority::AuthorityClient& server, const Session& session) {
@@ -114,10 +121,15 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   const std::string name = options.out.empty() ? default_statement_name(options) : options.out;
   order.proof_file = name + ".proof";
   DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
-  DAYMARK_CHECK(check_collecting(server, session));
-  DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys, language));
-  Outcome<client::WrittenStatement> written = client::write_statement(server, order, opener);
+  DAYMARK_TRY(billing::HostProofs proofs, read_host_proofs(options.included));
+  if (options.included.empty()) DAYMARK_CHECK(check_collecting(server, session));
+  DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys));
+  Outcome<client::WrittenStatement> written =
+      client::write_statement(server, order, opener, proofs);
   if (!written && written.error().error.code == errc::seal_not_opened) {
+    if (!opener.has_keys())
+      return refuse(errc::usage_wrong, "--usage-key",
+                    usage_phrase::statement_needs_key.format(language));
     return refuse(errc::seal_not_opened, written.error().subject,
                   usage_phrase::statement_other_key.format(language));
   }
@@ -125,6 +137,8 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   const billing::Statement& statement = written->proven.statement();
   DAYMARK_TRY(const std::vector<std::string> files,
               write_statement_files(statement, name, prices, language));
+  for (const std::string& unused : proofs.unused())
+    session.log(usage_phrase::statement_proof_unused.format(language, unused));
   if (options.account && statement.gpus == 0) {
     session.log(usage_phrase::statement_no_jobs.format(
         language, *options.account,
@@ -189,6 +203,11 @@ void add_usage_statement(CLI::App& family, Session& session) {
   command->add_option("--usage-key", options->keys,
                       "Secret key that opens the names of jobs. Repeat it for earlier keys "
                       "(default: client/usage.key in the local installation)");
+  command
+      ->add_option("--include", options->included,
+                   "Also count these files from `daymark usage export`, for hosts that sent no "
+                   "summaries")
+      ->type_name("PROOF");
   add_authority_options(*command, options->authority);
   command->footer(
       "The exit status is 3 if the statement is incomplete, because its period has not ended or a "

@@ -20,7 +20,7 @@ daymark_library(authority
     postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
     forecast/batch_summary.cc forecast/forecast.cc forecast/order_events.cc forecast/recent_batches.cc
     forecast/references.cc forecast/routes.cc
-    metering/collector.cc metering/history.cc metering/members.cc metering/routes.cc metering/summaries.cc metering/tally.cc routes_usage.cc
+    metering/collector.cc metering/history.cc metering/hours.cc metering/members.cc metering/routes.cc metering/summaries.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
     answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc

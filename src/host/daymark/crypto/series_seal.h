@@ -27,6 +27,8 @@ class SeriesOpener {
  public:
   explicit SeriesOpener(std::vector<ExchangeSecretKey> readers) : readers_(std::move(readers)) {}
 
+  [[nodiscard]] bool has_keys() const { return !readers_.empty(); }
+
   /// Errors: errc::seal_not_opened.
   [[nodiscard]] Result<std::vector<Byte>> open(ByteView sealed_key, ByteView box);
 

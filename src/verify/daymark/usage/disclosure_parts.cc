@@ -154,8 +154,13 @@ Result<LedgerParts> read_ledger_parts(ByteView sequence, const ChipId& chip) {
 
 Result<ledger::Head> head_of_parts(const LedgerParts& parts) {
   if (parts.size == 0) return ledger::Head{};
-  DAYMARK_TRY(const ledger::Node root, PartTree(parts).root(0, parts.size));
-  return ledger::Head{{parts.size}, root.hash, root.sums};
+  return head_of_subtree(parts, 0, parts.size);
+}
+
+Result<ledger::Head> head_of_subtree(const LedgerParts& parts, std::uint64_t begin,
+                                     std::uint64_t count) {
+  DAYMARK_TRY(const ledger::Node root, PartTree(parts).root(begin, count));
+  return ledger::Head{{count}, root.hash, root.sums};
 }
 
 }  // namespace daymark::usage::internal

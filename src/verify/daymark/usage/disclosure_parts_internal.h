@@ -31,4 +31,8 @@ struct LedgerParts {
 /// fits no place of the tree, errc::ledger_overflow.
 [[nodiscard]] Result<ledger::Head> head_of_parts(const LedgerParts& parts);
 
+/// The root of `count` records from `begin` on, which fill one subtree. Errors: as above.
+[[nodiscard]] Result<ledger::Head> head_of_subtree(const LedgerParts& parts, std::uint64_t begin,
+                                                   std::uint64_t count);
+
 }  // namespace daymark::usage::internal

@@ -8,6 +8,7 @@
 #include "daymark/base/time.h"
 #include "daymark/usage/billing/commitment.h"
 #include "daymark/usage/billing/proof_writer.h"
+#include "daymark/usage/billing/summary_page.h"
 
 namespace daymark::client {
 
@@ -18,33 +19,19 @@ constexpr std::string_view statement_body_type = "application/cbor";
 constexpr net::HttpLimits statement_limits{.answer_timeout = minutes(10),
                                            .answer_max = billing::proof_item_max};
 
-/// A page is a CBOR sequence of GPUs, which ends with the next slot or null.
-Outcome<std::optional<std::uint64_t>> add_summary_page(ByteView page,
-                                                       billing::ProofWriter& writer) {
-  cbor::Reader in(page);
-  while (in.peek() == cbor::Type::array) {
-    DAYMARK_TRY(const std::size_t count, in.enter_array(billing::period_days_max + 4));
-    DAYMARK_TRY(const ByteView member, in.read_bytes(1, page.size()));
-    std::vector<ByteView> uploads;
-    while (uploads.size() + 1 < count) {
-      DAYMARK_TRY(uploads.emplace_back(), in.read_bytes(1, page.size()));
-    }
-    DAYMARK_CHECK(writer.add_gpu(member, uploads));
-  }
-  if (in.next_is_null()) return std::nullopt;
-  DAYMARK_TRY(const std::uint64_t next, in.read_unsigned());
-  return next;
-}
-
 Outcome<void> add_summaries(const authority::AuthorityClient& server, ByteView scope,
                             billing::ProofWriter& writer) {
   for (std::optional<std::uint64_t> after = 0; after;) {
     DAYMARK_TRY(const std::string page,
                 server.post("/usage/summaries?after=" + std::to_string(*after), scope,
                             statement_body_type, statement_limits));
-    DAYMARK_TRY(const std::optional<std::uint64_t> next, add_summary_page(bytes_of(page), writer));
-    if (next && *next <= *after) return refuse(errc::authority_list_endless, server.url());
-    after = next;
+    DAYMARK_TRY(const billing::SummaryPage parsed,
+                about(billing::parse_summary_page(bytes_of(page)), server.url()));
+    for (const billing::SummaryPage::Gpu& gpu : parsed.gpus)
+      DAYMARK_CHECK(writer.add_gpu(gpu.member, gpu.uploads));
+    if (parsed.next && *parsed.next <= *after)
+      return refuse(errc::authority_list_endless, server.url());
+    after = parsed.next;
   }
   return {};
 }
@@ -73,18 +60,22 @@ Outcome<StatementStart> start_statement(const authority::AuthorityClient& server
 Outcome<std::optional<WrittenStatement>> try_statement(const authority::AuthorityClient& server,
                                                        const StatementOrder& order,
                                                        crypto::SeriesOpener& opener,
+                                                       billing::HostProofs& proofs,
                                                        const std::string& draft) {
-  DAYMARK_TRY(const StatementStart start, start_statement(server, order.period));
+  DAYMARK_TRY(StatementStart start, start_statement(server, order.period));
+  start.scope.exports = proofs.exports_within(start.scope.range());
+  const std::vector<Byte> scope = print_scope(start.scope);
+  if (scope.size() > billing::scope_size_max)
+    return refuse(errc::usage_wrong, "--include", "The proofs have too many GPUs or gaps.");
   std::ofstream file(draft, std::ios::binary);
   file << billing::proof_magic;
   billing::ProofVerifier verifier(order.request);
-  billing::ProofWriter writer(start.scope, order.account, opener,
+  billing::ProofWriter writer(start.scope, order.account, opener, proofs,
                               [&](const billing::ProofItem& item) -> Outcome<void> {
                                 if (!(file << text_of(print_item(item))))
                                   return refuse(errc::file_not_written, order.proof_file);
                                 return verifier.add(item);
                               });
-  const std::vector<Byte> scope = print_scope(start.scope);
   DAYMARK_CHECK(writer.begin(start.charters));
   DAYMARK_CHECK(add_summaries(server, scope, writer));
   DAYMARK_TRY(const std::string entry,
@@ -104,15 +95,15 @@ Outcome<std::optional<WrittenStatement>> try_statement(const authority::Authorit
 }  // namespace
 
 Outcome<WrittenStatement> write_statement(const authority::AuthorityClient& server,
-                                          const StatementOrder& order,
-                                          crypto::SeriesOpener& opener) {
+                                          const StatementOrder& order, crypto::SeriesOpener& opener,
+                                          billing::HostProofs& proofs) {
   constexpr int attempts = 3;
   DAYMARK_TRY(const StagingDirectory staging, StagingDirectory::make(order.proof_file));
   const std::string draft = staging.path();
   const authority::AuthorityClient connected = server.keeping_connection();
   for (int attempt = 0; attempt < attempts; ++attempt) {
     DAYMARK_TRY(std::optional<WrittenStatement> written,
-                try_statement(connected, order, opener, draft));
+                try_statement(connected, order, opener, proofs, draft));
     if (!written) continue;
     std::error_code failed;
     std::filesystem::rename(draft, order.proof_file, failed);

@@ -7,6 +7,7 @@
 
 #include "daymark/authority/client.h"
 #include "daymark/crypto/series_seal.h"
+#include "daymark/usage/billing/host_proofs.h"
 #include "daymark/usage/billing/proof_verifier.h"
 
 namespace daymark::client {
@@ -29,6 +30,7 @@ struct WrittenStatement {
 /// ProofWriter and ProofVerifier.
 [[nodiscard]] Outcome<WrittenStatement> write_statement(const authority::AuthorityClient& server,
                                                         const StatementOrder& order,
-                                                        crypto::SeriesOpener& opener);
+                                                        crypto::SeriesOpener& opener,
+                                                        billing::HostProofs& proofs);
 
 }  // namespace daymark::client

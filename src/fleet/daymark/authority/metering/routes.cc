@@ -134,6 +134,18 @@ Outcome<net::HttpResponse> post_summaries(Authority& authority, const RouteCall&
   return out;
 }
 
+Outcome<net::HttpResponse> get_wrapped_key(Authority& authority, const RouteCall& /*call*/) {
+  DAYMARK_TRY(const auto stored, authority.records().documents(DocumentKind::wrapped_key, {}));
+  return joining::cbor_response(stored.empty() ? ByteView() : ByteView(stored.front().body));
+}
+
+Outcome<net::HttpResponse> post_wrapped_key(Authority& authority, const RouteCall& call) {
+  const ByteView body = bytes_of(call.request->body);
+  DAYMARK_CHECK(authority.records().put_document(
+      {DocumentKind::wrapped_key, {}, {}, {body.begin(), body.end()}, authority.clock().now()}));
+  return net::json_response(200, R"({"stored":true})");
+}
+
 Outcome<net::HttpResponse> post_head(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const billing::Scope scope, scope_in(authority, call));
   DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
@@ -141,7 +153,7 @@ Outcome<net::HttpResponse> post_head(Authority& authority, const RouteCall& call
   billing::Coverage coverage;
   const auto take = [&](ByteView member, const billing::Member& gpu, const StoredDays& days) {
     head.add(gpu_hash(member, days.heads));
-    coverage.add(coverage_of(gpu, days.heads, scope.range()));
+    coverage.add(coverage_of(gpu, days.heads, scope));
     return true;
   };
   DAYMARK_CHECK(each_member(authority, DocumentKind::usage_head, scope.range(), 0, take));

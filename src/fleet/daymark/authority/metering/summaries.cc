@@ -89,6 +89,12 @@ Outcome<SummaryIntake::Accepted> SummaryIntake::take(const ChipRecord& gpu, Byte
                   !is_linked};
 }
 
+Outcome<std::vector<Document>> stored_summaries(Records& records, const ChipId& gpu,
+                                                billing::Day first, billing::Day last) {
+  return records.documents_in({DocumentKind::usage_summary, gpu, day_subject(first),
+                               day_subject(last), billing::period_days_max});
+}
+
 Outcome<StoredDays> stored_days(Records& records, DocumentKind kind, const billing::Member& gpu,
                                 const usage::TimeRange& range) {
   const ChipId chip = crypto::chip_id(gpu.key);

@@ -47,6 +47,11 @@ struct StoredDays {
   std::vector<Document> documents;
 };
 
+/// The GPU's summaries from the day `first` to the day `last`.
+[[nodiscard]] Outcome<std::vector<Document>> stored_summaries(Records& records, const ChipId& gpu,
+                                                              billing::Day first,
+                                                              billing::Day last);
+
 /// `kind` is DocumentKind::usage_summary, or usage_head if only the heads are wanted. Errors: also
 /// errc::cbor_* for a damaged document.
 [[nodiscard]] Outcome<StoredDays> stored_days(Records& records, DocumentKind kind,

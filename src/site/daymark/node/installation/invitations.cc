@@ -6,9 +6,11 @@
 
 #include "daymark/authority/authority.h"
 #include "daymark/authority/grant_store.h"
+#include "daymark/base/hex.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/credentials.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/usage_collection.h"
 
 namespace daymark::installation {
 
@@ -34,7 +36,11 @@ Outcome<std::string> console_link(const Directory& directory, const Context& con
   if (!std::filesystem::exists(directory.part(key::authority), none)) return link;
   DAYMARK_TRY(const std::string token,
               rotate_credential(directory, authority::Role::admin, now, random));
-  return link + "&token=" + token;
+  link += "&token=" + token;
+  // Without the key, the console still works, and asks for its file.
+  if (const auto secret = wrap_usage_key(directory, context, token, random))
+    link += "&usage=" + to_hex(*secret);
+  return link;
 }
 
 }  // namespace daymark::installation

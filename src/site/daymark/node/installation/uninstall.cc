@@ -183,6 +183,10 @@ void add_fleet_losses(const Directory& directory, std::vector<Loss>& out) {
     out.push_back({"keys", fmt::format("The secret keys in {}, which may be the only copies: {}.",
                                        directory.keys(), fmt::join(keys, ", "))});
   }
+  if (is_on_disk(directory.usage_key())) {
+    out.push_back({"keys", "The usage key " + directory.usage_key() +
+                               ", without which no statement can name the collected jobs."});
+  }
   if (is_on_disk(directory.part(key::authority) + "/log")) {
     out.push_back(
         {"log",

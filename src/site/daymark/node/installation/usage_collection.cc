@@ -2,7 +2,9 @@
 
 #include <filesystem>
 
+#include "daymark/authority/client.h"
 #include "daymark/base/file.h"
+#include "daymark/cbor/encode.h"
 #include "daymark/usage/billing/collection.h"
 
 namespace daymark::installation {
@@ -25,6 +27,19 @@ Outcome<void> collect_usage_from_start(const Directory& directory, const order::
   DAYMARK_TRY(const std::vector<Byte> setting,
               billing::sign_collection({charter.fleet, now, reader}, signer));
   return write_file(directory.usage_collection(), setting);
+}
+
+/// The secret is as long as the key and is used once, so it encrypts by exclusive or.
+Outcome<ByteArray<32>> wrap_usage_key(const Directory& directory, const Context& context,
+                                      const std::string& admin, Random& random) {
+  DAYMARK_TRY(crypto::ExchangeSecretKey key, crypto::read_opening_key(directory.usage_key()));
+  const ByteArray<32> secret = random.draw<32>();
+  std::ranges::transform(key.bytes, secret, key.bytes.begin(), std::bit_xor<Byte>());
+  const authority::AuthorityClient server(context.authority, {admin, {{}, context.tls_pin}});
+  DAYMARK_CHECK(server.post("/usage/wrapped-key",
+                            cbor::encode([&](cbor::Writer& out) { out.put_bytes(key.bytes); }),
+                            "application/cbor"));
+  return secret;
 }
 
 }  // namespace daymark::installation

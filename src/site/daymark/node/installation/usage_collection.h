@@ -3,6 +3,7 @@
 
 #include "daymark/base/random.h"
 #include "daymark/crypto/key_file.h"
+#include "daymark/node/installation/context.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/order/charter.h"
 
@@ -19,5 +20,12 @@ namespace daymark::installation {
                                                      const order::Charter& charter,
                                                      const crypto::KeyPair& owner, UnixMillis now,
                                                      Random& random);
+
+/// Stores the installation's usage key at its authority, encrypted with a new secret, and returns
+/// that secret for a link to the console. Neither the authority nor a spent link has the key.
+/// `admin` is a credential. Errors: those of crypto::read_opening_key and the client.
+[[nodiscard]] Outcome<ByteArray<32>> wrap_usage_key(const Directory& directory,
+                                                    const Context& context,
+                                                    const std::string& admin, Random& random);
 
 }  // namespace daymark::installation

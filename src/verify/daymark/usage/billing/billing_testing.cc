@@ -11,6 +11,7 @@
 #include "daymark/order/voucher.h"
 #include "daymark/usage/billing/commitment.h"
 #include "daymark/usage/billing/proof_writer.h"
+#include "daymark/usage/disclosure_format_internal.h"
 
 namespace daymark::billing::testing {
 
@@ -20,7 +21,36 @@ governor::OrderParts parts_of_logged(const order::testing::Logged& logged) {
   return {logged.envelope, logged.proof, logged.salt, logged.content};
 }
 
+std::vector<Byte> attestation_by(const order::testing::Chip& chip, governor::Attestation claims) {
+  const ByteArray<8> nonce{};
+  claims.nonce = nonce;
+  claims.chip = chip.key;
+  governor::DocumentScratch space{};
+  return cbor::sign1(governor::write_attestation(claims, space).value(),
+                     governor::attestation_purpose, chip.secret);
+}
+
 }  // namespace
+
+std::vector<Byte> Recording::exported(const TimeRange& shown, UnixMillis now) const {
+  usage::AttestedRecords all;
+  usage::ShownRecords chosen{&all, {}};
+  ledger::SumTree tree(usage::internal::any_peak);
+  for (const ledger::UsageRecord& record : records) {
+    if (record.end > now) break;
+    EXPECT_TRUE(tree.append(record));
+    if (shown.start <= record.start && record.start < shown.end)
+      chosen.places.push_back(all.chip.records.size());
+    all.chip.records.push_back(record);
+  }
+  governor::Attestation claims;
+  claims.ledger = all.chip.ledger = tree.head();
+  claims.clock = {true, now, now};
+  all.chip.name = "gpu0";
+  all.key = chip.key;
+  all.attestation = attestation_by(chip, claims);
+  return usage::print_usage_proof({&chosen, 1}, "", labels).value();
+}
 
 void Recording::run(UnixMillis start, Millis length, const std::vector<std::string>& accounts) {
   const std::int64_t slice = minutes(1).value / std::ssize(accounts);
@@ -30,6 +60,7 @@ void Recording::run(UnixMillis start, Millis length, const std::vector<std::stri
     for (const std::string& account : accounts) {
       const usage::JobLabel label{{7}, "job-of-" + account, "user-of-" + account, account, {}};
       ledger::UsageRecord& record = records.emplace_back();
+      record.chip = chip.id;
       record.start = at;
       record.end = at = &account == &accounts.back() ? minute + minutes(1) : at + Millis{slice};
       record.use.chip_millis.value = static_cast<std::uint64_t>((record.end - record.start).value);
@@ -42,16 +73,9 @@ void Recording::run(UnixMillis start, Millis length, const std::vector<std::stri
 std::vector<Byte> upload_of(const Summary& summary, const order::testing::Chip& chip,
                             const crypto::ExchangePublicKey& reader, Random& random) {
   const std::vector<Byte> claim = summary_claim(head_hash(print_head(summary.head)));
-  const ByteArray<8> nonce{};
   governor::Attestation claims;
-  claims.nonce = nonce;
-  claims.chip = chip.key;
   claims.submodules = claim;
-  governor::DocumentScratch space{};
-  const std::vector<Byte> attestation =
-      cbor::sign1(governor::write_attestation(claims, space).value(), governor::attestation_purpose,
-                  chip.secret);
-  return print_upload(summary, attestation, {reader, random}, random);
+  return print_upload(summary, attestation_by(chip, claims), {reader, random}, random);
 }
 
 CollectedFleet::Gpu& CollectedFleet::add(const Recording& recording) {
@@ -86,9 +110,10 @@ std::string CollectedFleet::proof(const DateRange& dates, const std::optional<st
                                   Millis offset) {
   Scope scope{period_of(dates, "Test/Zone", [&](UnixMillis) { return offset; }), {}};
   scope.until = std::min(world.now, scope.period.range().end);
+  scope.exports = included.exports_within(scope.range());
   std::string out(proof_magic);
   crypto::SeriesOpener opener({key_.open});
-  ProofWriter writer(scope, account, opener, [&](const ProofItem& item) {
+  ProofWriter writer(scope, account, opener, included, [&](const ProofItem& item) {
     out += text_of(print_item(item));
     return Outcome<void>{};
   });

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "daymark/order/order_testing.h"
+#include "daymark/usage/billing/host_proofs.h"
 #include "daymark/usage/billing/proof_verifier.h"
 #include "daymark/usage/billing/summary_builder.h"
 #include "daymark/usage/billing/upload.h"
@@ -28,6 +29,9 @@ struct Recording {
   void run(UnixMillis start, Millis length, const std::vector<std::string>& accounts);
 
   [[nodiscard]] SummaryInput input() const { return {chip.id, records, activity, &labels, false}; }
+
+  /// The file of `daymark usage export` at the time `now`, with the records that begin in `shown`.
+  [[nodiscard]] std::vector<Byte> exported(const TimeRange& shown, UnixMillis now) const;
 };
 
 /// Signs and encrypts a summary as a host does.
@@ -57,6 +61,7 @@ class CollectedFleet {
   order::testing::World world{1, order::Edition::third};
   CharterLine charters{world.encoded_charter(), {}};
   std::deque<Gpu> gpus;
+  HostProofs included;
 
  private:
   crypto::KeyPair key_ = crypto::generate_keys("usage", world.random());

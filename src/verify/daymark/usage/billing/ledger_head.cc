@@ -2,6 +2,11 @@
 
 #include <array>
 
+#include <fmt/format.h>
+
+#include "daymark/base/hex.h"
+#include "daymark/base/text.h"
+#include "daymark/base/time.h"
 #include "daymark/bundle/format.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
@@ -24,24 +29,93 @@ Result<governor::OrderParts> read_order_part(cbor::Reader& in) {
   return bundle::parse_order_part(encoded);
 }
 
+/// Its times are written as the distance from each to the next, starting at 1970.
+void put_export(const Export& one, cbor::Writer& out) {
+  out.open_array(4 + (2 * one.metered.size()));
+  out.put_bytes(one.chip.view());
+  out.put_bytes(one.ledger);
+  UnixMillis done;
+  const auto put = [&](UnixMillis time) {
+    out.put_integer((time - std::exchange(done, time)).value);
+  };
+  put(one.time.start);
+  for (const TimeRange& range : one.metered) {
+    put(range.start);
+    put(range.end);
+  }
+  put(one.time.end);
+}
+
+Result<Export> read_export(cbor::Reader& in, const TimeRange& scope) {
+  Export out;
+  DAYMARK_TRY(const std::size_t items, in.enter_array(scope_size_max));
+  if (items < 4 || items % 2 != 0) return fail(errc::cbor_length);
+  DAYMARK_TRY(out.chip.bytes, in.read_array_of_bytes<ChipId::size>());
+  DAYMARK_TRY(out.ledger, in.read_array_of_bytes<sizeof(Digest)>());
+  std::vector<UnixMillis> times;
+  for (UnixMillis done; times.size() < items - 2; times.push_back(done)) {
+    DAYMARK_TRY(const std::int64_t step, read_milliseconds(in));
+    if (step > (scope.end - done).value) return fail(errc::cbor_range);
+    done = done + Millis{step};
+  }
+  out.time = {times.front(), times.back()};
+  if (out.time.start < scope.start || out.time.empty()) return fail(errc::cbor_range);
+  for (std::size_t i = 1; i + 1 < times.size(); i += 2)
+    out.metered.push_back({times[i], times[i + 1]});
+  return out;
+}
+
 }  // namespace
+
+std::span<const Export> Scope::exports_of(const crypto::PublicKey& gpu) const {
+  if (exports.empty()) return {};
+  return std::ranges::equal_range(exports, crypto::chip_id(gpu), {}, &Export::chip);
+}
+
+std::string name_of(const Member& member) {
+  return member.name.empty() ? to_hex(crypto::chip_id(member.key).view()) : sanitise(member.name);
+}
+
+std::string name_of(const Member& member, Day day) {
+  return fmt::format("{} on {:.10}", name_of(member), to_rfc3339(range_of_day(day).start));
+}
 
 void Coverage::add(const Coverage& more) {
   *this = {gpus + more.gpus, unfinished + more.unfinished, in_fleet + more.in_fleet,
            unmetered + more.unmetered, outside + more.outside};
 }
 
-Coverage coverage_of(const Member& member, std::span<const HashedHead> days,
-                     const TimeRange& range) {
+TimeRange time_after_summaries(const Member& member, std::span<const HashedHead> days,
+                               const Scope& scope) {
+  TimeRange out = member.in_fleet(scope.range());
+  for (const HashedHead& day : days) {
+    for (const TimeRange& range : day.head.metered)
+      if (range.start < out.end) out.start = std::max(out.start, range.end);
+  }
+  return out;
+}
+
+Coverage coverage_of(const Member& member, std::span<const HashedHead> days, const Scope& scope) {
+  const TimeRange range = scope.range();
   const TimeRange in_fleet = member.in_fleet(range);
   Coverage out{1, 0, in_fleet.length(), in_fleet.length(), {}};
-  UnixMillis reached = in_fleet.start;
+  // Nothing is missing during each of these.
+  std::vector<TimeRange> reported;
   for (const auto& [head, hash] : days) {
-    if (reached < std::min(head.previous_until, in_fleet.end)) out.unfinished = 1;
-    reached = std::max(reached, head.until);
+    reported.push_back({head.previous_until, head.until});
     out.unmetered = out.unmetered - head.metered_within(in_fleet);
     out.outside = out.outside + head.metered_within(range) - head.metered_within(in_fleet);
   }
+  const TimeRange after = time_after_summaries(member, days, scope);
+  for (const Export& one : scope.exports_of(member.key)) {
+    if (one.time.within(after).empty()) continue;
+    reported.push_back(one.time.within(after));
+    out.unmetered = out.unmetered - length_within(one.metered, after);
+  }
+  std::ranges::sort(reported, {}, &TimeRange::start);
+  UnixMillis reached = in_fleet.start;
+  for (const TimeRange& time : reported)
+    if (time.start <= reached) reached = std::max(reached, time.end);
   if (reached < in_fleet.end) out.unfinished = 1;
   return out;
 }
@@ -71,21 +145,32 @@ Digest LedgerHead::root(const Digest& first_charter, const Scope& scope,
 std::vector<Byte> print_scope(const Scope& scope) {
   const std::vector<Byte> period = print_period(scope.period);
   return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(2);
+    out.open_array(2 + scope.exports.size());
     out.put_bytes(period);
     out.put_integer(scope.until.value);
+    for (const Export& one : scope.exports)
+      put_export(one, out);
   });
 }
 
 Result<Scope> parse_scope(ByteView encoded) {
   cbor::Reader in(encoded);
   Scope out;
-  DAYMARK_CHECK(in.enter_array_of(2));
+  DAYMARK_TRY(const std::size_t items, in.enter_array(scope_size_max));
+  if (items < 2 || encoded.size() > scope_size_max) return fail(errc::cbor_length);
   DAYMARK_TRY(const ByteView period, in.read_bytes(1, encoded.size()));
   DAYMARK_TRY(out.period, parse_period(period));
   DAYMARK_TRY(out.until.value, read_milliseconds(in));
-  DAYMARK_CHECK(in.expect_end());
   if (out.range().empty() || out.until > out.period.range().end) return fail(errc::cbor_range);
+  while (out.exports.size() + 2 < items) {
+    DAYMARK_TRY(out.exports.emplace_back(), read_export(in, out.range()));
+  }
+  const auto is_early = [](const Export& one, const Export& next) {
+    return std::tie(next.chip, next.time.start) < std::tie(one.chip, one.time.end);
+  };
+  if (std::ranges::adjacent_find(out.exports, is_early) != out.exports.end())
+    return fail(errc::cbor_range);
+  DAYMARK_CHECK(in.expect_end());
   return out;
 }
 

@@ -12,12 +12,26 @@
 
 namespace daymark::billing {
 
+inline constexpr std::size_t scope_size_max = std::size_t{1} << 20U;
+
+/// A stretch of one GPU's ledger that is taken from a host's usage proof (usage/disclosure.h). It
+/// counts only after the last time that the GPU's summaries have.
+struct Export {
+  ChipId chip;
+  TimeRange time;                  ///< The proof shows every record of this time.
+  std::vector<TimeRange> metered;  ///< The time of those records, in order.
+  Digest ledger{};                 ///< The root of the ledger that the GPU signed.
+};
+
 /// What a statement is about.
 struct Scope {
   Period period;
-  UnixMillis until;  ///< The end of the period, or the present if that is earlier.
+  UnixMillis until;                  ///< The end of the period, or the present if that is earlier.
+  std::vector<Export> exports = {};  ///< Sorted by GPU and time. Those of a GPU do not overlap.
 
   [[nodiscard]] TimeRange range() const { return {period.range().start, until}; }
+
+  [[nodiscard]] std::span<const Export> exports_of(const crypto::PublicKey& gpu) const;
 };
 
 /// A GPU as the authority lists it.
@@ -36,6 +50,12 @@ struct Member {
     return range.within({joined, left == UnixMillis{} ? range.end : left});
   }
 };
+
+/// "host/gpu0", or the chip ID if the GPU has no name.
+[[nodiscard]] std::string name_of(const Member& member);
+
+/// Such as "node1/gpu0 on 2027-03-02".
+[[nodiscard]] std::string name_of(const Member& member, Day day);
 
 /// The fleet's first charter, and the amendments that have taken effect.
 struct CharterLine {
@@ -57,10 +77,14 @@ struct Coverage {
   void add(const Coverage& more);
 };
 
-/// `days` are the GPU's summaries that overlap `range`, in order. If they end early, the next one
+/// `days` are the GPU's summaries that overlap the scope, in order. If they end early, the next one
 /// follows, because it shows that nothing is missing in between (PROTOCOL §15.4).
 [[nodiscard]] Coverage coverage_of(const Member& member, std::span<const HashedHead> days,
-                                   const TimeRange& range);
+                                   const Scope& scope);
+
+/// The time in which the GPU's exports count.
+[[nodiscard]] TimeRange time_after_summaries(const Member& member, std::span<const HashedHead> days,
+                                             const Scope& scope);
 
 [[nodiscard]] Digest gpu_hash(ByteView encoded_member, std::span<const HashedHead> days);
 

@@ -1,6 +1,5 @@
 #include "daymark/usage/billing/proof_format.h"
 
-#include "daymark/base/errors.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 
@@ -20,12 +19,15 @@ void put_content(const ProofHeader& header, cbor::Writer& out) {
 }
 
 void put_content(const ProofGpu& gpu, cbor::Writer& out) {
-  out.open_array(1 + (4 * gpu.days.size()));
+  out.open_array((gpu.excerpts.empty() ? 1 : 2) + (4 * gpu.days.size()));
   out.put_bytes(gpu.member);
   for (const ProofDay& day : gpu.days) {
     for (const ByteView part : {day.head, day.attestation, day.labels, day.hours})
       out.put_bytes(part);
   }
+  if (!gpu.excerpts.empty()) out.open_array(gpu.excerpts.size());
+  for (const ByteView excerpt : gpu.excerpts)
+    out.put_bytes(excerpt);
 }
 
 void put_content(const HiddenGpu& gpu, cbor::Writer& out) {
@@ -55,14 +57,20 @@ Result<ProofItem> read_gpu_item(cbor::Reader& in) {
   // A period in another time zone touches one more UTC day, and one more may follow it.
   constexpr std::size_t days_max = period_days_max + 3;
   ProofGpu out;
-  DAYMARK_TRY(const std::size_t items, in.enter_array(1 + (4 * days_max)));
-  if (items % 4 != 1) return fail(errc::cbor_length);
+  DAYMARK_TRY(const std::size_t items, in.enter_array(2 + (4 * days_max)));
+  if (items % 4 != 1 && items % 4 != 2) return fail(errc::cbor_length);
   DAYMARK_TRY(out.member, in.read_bytes(1, proof_item_max));
   out.days.resize(items / 4);
   for (ProofDay& day : out.days) {
     for (ByteView* const part : {&day.head, &day.attestation, &day.labels, &day.hours}) {
       DAYMARK_TRY(*part, in.read_bytes(0, proof_item_max));
     }
+  }
+  if (items % 4 == 1) return out;
+  DAYMARK_TRY(const std::size_t excerpts, in.enter_array(scope_size_max));
+  if (excerpts == 0) return fail(errc::cbor_length);
+  while (out.excerpts.size() < excerpts) {
+    DAYMARK_TRY(out.excerpts.emplace_back(), in.read_bytes(0, proof_item_max));
   }
   return out;
 }
@@ -80,20 +88,6 @@ Result<ProofItem> read_trailer_item(cbor::Reader& in) {
   return out;
 }
 
-/// The buffer grows with what arrives, so a damaged length allocates little.
-Result<void> read_exactly(std::istream& input, std::size_t size, std::vector<Byte>& out) {
-  constexpr std::size_t block = std::size_t{1} << 20U;
-  for (out.clear(); out.size() < size;) {
-    const std::size_t done = out.size();
-    out.resize(std::min(size, done + block));
-    // NOLINTNEXTLINE(*-reinterpret-cast): streams read characters
-    input.read(reinterpret_cast<char*>(out.data() + done),
-               static_cast<std::streamsize>(out.size() - done));
-    if (!input) return fail(input.bad() ? errc::file_not_read : errc::cbor_truncated);
-  }
-  return ok();
-}
-
 }  // namespace
 
 std::vector<Byte> print_item(const ProofItem& item) {
@@ -107,16 +101,16 @@ std::vector<Byte> print_item(const ProofItem& item) {
   return out;
 }
 
-Result<std::optional<ProofItem>> read_item(std::istream& input, std::vector<Byte>& buffer) {
+Result<std::optional<ProofItem>> take_item(ByteView& rest) {
   constexpr std::array readers{read_header_item, read_gpu_item, read_hidden_item,
                                read_trailer_item};
-  if (input.peek() == std::istream::traits_type::eof() && !input.bad()) return std::nullopt;
-  DAYMARK_CHECK(read_exactly(input, item_head_size, buffer));
-  if (buffer.front() != item_start) return fail(errc::cbor_type);
-  const std::size_t size = get_big_endian<std::uint32_t>(ByteView(buffer).last<4>());
+  if (rest.size() < item_head_size) return std::nullopt;
+  if (rest.front() != item_start) return fail(errc::cbor_type);
+  const std::size_t size = get_big_endian<std::uint32_t>(rest.subspan<1, 4>());
   if (size > proof_item_max) return fail(errc::cbor_length);
-  DAYMARK_CHECK(read_exactly(input, size, buffer));
-  cbor::Reader in(buffer);
+  if (rest.size() < item_head_size + size) return std::nullopt;
+  cbor::Reader in(rest.subspan(item_head_size, size));
+  rest = rest.subspan(item_head_size + size);
   DAYMARK_TRY(const std::uint64_t kind, in.read_unsigned_up_to(readers.size() - 1));
   DAYMARK_TRY(ProofItem out, readers.at(static_cast<std::size_t>(kind))(in));
   DAYMARK_CHECK(in.expect_end());

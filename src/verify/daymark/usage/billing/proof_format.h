@@ -2,7 +2,6 @@
 // a program needs memory for only one GPU at a time. Nothing here is verified.
 #pragma once
 
-#include <istream>
 #include <optional>
 #include <string>
 #include <variant>
@@ -36,6 +35,8 @@ struct ProofDay {
 struct ProofGpu {
   ByteView member;
   std::vector<ProofDay> days;
+  /// One usage proof for each of the GPU's exports. It is empty if it would show nothing.
+  std::vector<ByteView> excerpts = {};
 };
 
 /// A GPU on which the account had no job.
@@ -53,9 +54,8 @@ using ProofItem = std::variant<ProofHeader, ProofGpu, HiddenGpu, ProofTrailer>;
 /// Returns the item as it is in the file.
 [[nodiscard]] std::vector<Byte> print_item(const ProofItem& item);
 
-/// Reads the next item into `buffer`, and returns nothing at the end of the input. Errors:
-/// errc::cbor_*, errc::file_not_read.
-[[nodiscard]] Result<std::optional<ProofItem>> read_item(std::istream& input,
-                                                         std::vector<Byte>& buffer);
+/// Takes the next item off `rest`. Returns nothing if `rest` does not have all of it yet. Errors:
+/// errc::cbor_*.
+[[nodiscard]] Result<std::optional<ProofItem>> take_item(ByteView& rest);
 
 }  // namespace daymark::billing

@@ -1,9 +1,11 @@
 #include "daymark/usage/billing/proof_verifier.h"
 
+#include <istream>
 #include <set>
 
 #include <fmt/format.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/text.h"
 #include "daymark/bundle/charters.h"
 #include "daymark/cbor/errors.h"
@@ -14,8 +16,9 @@
 #include "daymark/order/voucher.h"
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/billing/commitment.h"
-#include "daymark/usage/billing/proof_writer.h"
+#include "daymark/usage/billing/export_records.h"
 #include "daymark/usage/billing/statement_tally_internal.h"
+#include "daymark/usage/billing/upload.h"
 
 namespace daymark::billing {
 
@@ -175,7 +178,7 @@ class ProofVerifier::State {
     DAYMARK_TRY(const Member member, verify_member(gpu.member));
     DAYMARK_TRY(const std::vector<HashedHead> heads, verify_heads(gpu, member));
     head_.add(gpu_hash(gpu.member, heads));
-    shown_.add(coverage_of(member, heads, out_.scope.range()));
+    shown_.add(coverage_of(member, heads, out_.scope));
     tally_->begin_gpu(member, heads);
     for (std::size_t i = 0; i < heads.size(); ++i) {
       const SummaryHead& head = heads[i].head;
@@ -187,6 +190,26 @@ class ProofVerifier::State {
       if (!day) return std::unexpected(Failure(day.error(), name_of(member, head.day)));
       DAYMARK_CHECK(tally_->add_day(day->first, day->second.labels));
     }
+    return take_excerpts(gpu.excerpts, member, time_after_summaries(member, heads, out_.scope));
+  }
+
+  Outcome<void> take_excerpts(std::span<const ByteView> excerpts, const Member& member,
+                              const TimeRange& after_summaries) {
+    const std::span<const Export> exports = out_.scope.exports_of(member.key);
+    const auto subject = [&] { return "the host's proof for " + name_of(member); };
+    if (excerpts.size() != exports.size()) return refuse(errc::usage_proof_form, subject());
+    bool has_any = false;
+    for (std::size_t i = 0; i < exports.size(); ++i) {
+      const TimeRange counted = exports[i].time.within(after_summaries);
+      if (excerpts[i].empty() && (out_.account || counted.empty())) continue;
+      DAYMARK_TRY(const ExportedShares shown,
+                  about(verify_excerpt(excerpts[i], exports[i], counted, out_.account), subject()));
+      DAYMARK_CHECK(tally_->add_shares(shown.shares, shown.labels));
+      unsigned_jobs_.insert(shown.unsigned_jobs.begin(), shown.unsigned_jobs.end());
+      has_any = true;
+    }
+    if (has_any) ++out_.exported_gpus;
+    out_.unsigned_jobs = unsigned_jobs_.size();
     return {};
   }
 
@@ -226,6 +249,7 @@ class ProofVerifier::State {
   bundle::Charters charters_;
   std::unique_ptr<order::ProofScratch> scratch_ = std::make_unique<order::ProofScratch>();
   std::set<crypto::PublicKey> seen_;
+  std::set<JobId> unsigned_jobs_;
   LedgerHead head_;
   Coverage shown_;
   bool is_finished_ = false;
@@ -240,20 +264,34 @@ Outcome<void> ProofVerifier::add(const ProofItem& item) {
   return state_->add(item);
 }
 
+Outcome<void> ProofVerifier::add_bytes(ByteView piece) {
+  pending_.insert(pending_.end(), piece.begin(), piece.end());
+  ByteView rest = pending_;
+  for (;; ++items_) {
+    const Result<std::optional<ProofItem>> item = take_item(rest);
+    if (!item) return std::unexpected(Failure(item.error(), fmt::format("item {}", items_ + 1)));
+    if (!*item) break;
+    DAYMARK_CHECK(add(**item));
+  }
+  pending_.erase(pending_.begin(), pending_.end() - std::ssize(rest));
+  return {};
+}
+
 Outcome<ProvenStatement> ProofVerifier::finish() {
+  if (!pending_.empty()) return refuse(errc::cbor_truncated, fmt::format("item {}", items_ + 1));
   DAYMARK_TRY(Statement statement, state_->finish());
   return ProvenStatement(std::move(statement));
 }
 
 Outcome<ProvenStatement> verify_proof_items(std::istream& input, StatementRequest request) {
   ProofVerifier verifier(std::move(request));
-  std::vector<Byte> buffer;
-  for (std::size_t number = 1;; ++number) {
-    const Result<std::optional<ProofItem>> item = read_item(input, buffer);
-    if (!item) return std::unexpected(Failure(item.error(), fmt::format("item {}", number)));
-    if (!*item) return verifier.finish();
-    DAYMARK_CHECK(verifier.add(**item));
+  for (std::string piece(std::size_t{1} << 16U, '\0'); input;) {
+    input.read(piece.data(), std::ssize(piece));
+    if (input.bad()) return refuse(errc::file_not_read, "the proof");
+    DAYMARK_CHECK(
+        verifier.add_bytes(bytes_of(piece).first(static_cast<std::size_t>(input.gcount()))));
   }
+  return verifier.finish();
 }
 
 }  // namespace daymark::billing

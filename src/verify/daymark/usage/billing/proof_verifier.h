@@ -1,7 +1,7 @@
 // Verifies the proof of a statement offline, and computes the statement from it.
 #pragma once
 
-#include <istream>
+#include <iosfwd>
 #include <memory>
 
 #include "daymark/usage/billing/proof_format.h"
@@ -38,16 +38,22 @@ class ProofVerifier {
   /// Takes the items in the order of the file. Nothing may follow an error.
   [[nodiscard]] Outcome<void> add(const ProofItem& item);
 
+  /// Takes the next bytes after `proof_magic`, in pieces of any size. Errors: also those of
+  /// take_item.
+  [[nodiscard]] Outcome<void> add_bytes(ByteView piece);
+
   [[nodiscard]] Outcome<ProvenStatement> finish();
 
  private:
   class State;
 
   std::unique_ptr<State> state_;
+  std::vector<Byte> pending_;  ///< The start of an item whose end has not arrived.
+  std::size_t items_ = 0;
 };
 
 /// Verifies the items of a file whose `proof_magic` has been read. Errors: as for ProofVerifier,
-/// and those of read_item.
+/// and errc::file_not_read.
 [[nodiscard]] Outcome<ProvenStatement> verify_proof_items(std::istream& input,
                                                           StatementRequest request);
 

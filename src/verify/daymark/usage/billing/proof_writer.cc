@@ -1,11 +1,5 @@
 #include "daymark/usage/billing/proof_writer.h"
 
-#include <fmt/format.h>
-
-#include "daymark/base/hex.h"
-#include "daymark/base/text.h"
-#include "daymark/base/time.h"
-
 namespace daymark::billing {
 
 namespace {
@@ -36,19 +30,12 @@ std::vector<Label> hide_others(Hours& hours, const HashedLabels& all, const std:
 
 }  // namespace
 
-std::string name_of(const Member& member) {
-  return member.name.empty() ? to_hex(crypto::chip_id(member.key).view()) : sanitise(member.name);
-}
-
-std::string name_of(const Member& member, Day day) {
-  return fmt::format("{} on {:.10}", name_of(member), to_rfc3339(range_of_day(day).start));
-}
-
 ProofWriter::ProofWriter(Scope scope, std::optional<std::string> account,
-                         crypto::SeriesOpener& opener, ItemSink sink)
+                         crypto::SeriesOpener& opener, HostProofs& proofs, ItemSink sink)
     : scope_(std::move(scope)),
       account_(std::move(account)),
       opener_(opener),
+      proofs_(proofs),
       sink_(std::move(sink)) {}
 
 Outcome<void> ProofWriter::begin(ByteView charters) {
@@ -73,6 +60,18 @@ Result<ProofWriter::ShownDay> ProofWriter::show(const Upload& upload, const Time
   return ShownDay{print_labels(labels), print_hours(hours, day)};
 }
 
+Result<std::vector<std::vector<Byte>>> ProofWriter::excerpts_of(const Member& member,
+                                                                std::span<const HashedHead> days) {
+  std::vector<std::vector<Byte>> out;
+  for (const Export& source : scope_.exports_of(member.key)) {
+    const TimeRange counted = source.time.within(time_after_summaries(member, days, scope_));
+    out.emplace_back();
+    if (counted.empty()) continue;
+    DAYMARK_TRY(out.back(), proofs_.excerpt(source, counted, account_));
+  }
+  return out;
+}
+
 Outcome<void> ProofWriter::add_gpu(ByteView member, std::span<const ByteView> uploads) {
   DAYMARK_TRY(const Member listed, about(parse_member(member), "the list of GPUs"));
   const TimeRange in_fleet = listed.in_fleet(scope_.range());
@@ -91,9 +90,13 @@ Outcome<void> ProofWriter::add_gpu(ByteView member, std::span<const ByteView> up
   }
   const Digest hash = gpu_hash(member, heads);
   head_.add(hash);
-  coverage_.add(coverage_of(listed, heads, scope_.range()));
+  coverage_.add(coverage_of(listed, heads, scope_));
+  DAYMARK_TRY(const auto excerpts, about(excerpts_of(listed, heads), name_of(listed)));
+  out.excerpts.assign(excerpts.begin(), excerpts.end());
   const auto is_empty = [](const ShownDay& day) { return day.hours.empty(); };
-  if (account_ && std::ranges::all_of(shown, is_empty)) return sink_(HiddenGpu{hash});
+  if (account_ && std::ranges::all_of(shown, is_empty) &&
+      std::ranges::all_of(excerpts, std::ranges::empty))
+    return sink_(HiddenGpu{hash});
   return sink_(std::move(out));
 }
 

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "daymark/usage/billing/host_proofs.h"
 #include "daymark/usage/billing/proof_format.h"
 #include "daymark/usage/billing/upload.h"
 
@@ -18,10 +19,10 @@ using ItemSink = std::function<Outcome<void>(const ProofItem& item)>;
 /// of the commitment. Errors of all functions: those of the sink.
 class ProofWriter {
  public:
-  /// With an `account`, the proof shows only the shares of that account's jobs. `opener` must
-  /// outlive the writer.
+  /// With an `account`, the proof shows only the shares of that account's jobs. The scope's exports
+  /// must be those of `proofs`. The references must outlive the writer.
   ProofWriter(Scope scope, std::optional<std::string> account, crypto::SeriesOpener& opener,
-              ItemSink sink);
+              HostProofs& proofs, ItemSink sink);
 
   /// Errors: also those of parse_charter_line.
   [[nodiscard]] Outcome<void> begin(ByteView charters);
@@ -45,21 +46,18 @@ class ProofWriter {
   };
 
   [[nodiscard]] Result<ShownDay> show(const Upload& upload, const TimeRange& in_fleet);
+  [[nodiscard]] Result<std::vector<std::vector<Byte>>> excerpts_of(
+      const Member& member, std::span<const HashedHead> days);
 
   Scope scope_;
   std::optional<std::string> account_;
   crypto::SeriesOpener& opener_;
+  HostProofs& proofs_;
   ItemSink sink_;
   Digest first_charter_{};
   LedgerHead head_;
   Coverage coverage_;
   std::set<std::string> accounts_;
 };
-
-/// "host/gpu0", or the chip ID if the GPU has no name.
-[[nodiscard]] std::string name_of(const Member& member);
-
-/// Such as "node1/gpu0 on 2027-03-02".
-[[nodiscard]] std::string name_of(const Member& member, Day day);
 
 }  // namespace daymark::billing

@@ -1,7 +1,6 @@
 #include <cmath>
 
 #include "daymark/base/text.h"
-#include "daymark/usage/billing/proof_writer.h"
 #include "daymark/usage/billing/statement_tally_internal.h"
 
 namespace daymark::billing {
@@ -30,10 +29,13 @@ void StatementTally::begin_gpu(const Member& member, std::span<const HashedHead>
   in_fleet_ = member.in_fleet(out_.scope.range());
   ++out_.gpus;
   if (model_.starts_with("simulated")) ++out_.simulated_gpus;
-  const Coverage coverage = coverage_of(member, days, out_.scope.range());
+  const Coverage coverage = coverage_of(member, days, out_.scope);
   if (coverage.unmetered != Millis{} || coverage.unfinished != 0) {
     out_.gaps.push_back({gpu_, coverage.unmetered, coverage.unfinished != 0});
-    if (!days.empty()) out_.gaps.back().reported_until = days.back().head.until;
+    std::optional<UnixMillis>& until = out_.gaps.back().reported_until;
+    if (!days.empty()) until = days.back().head.until;
+    for (const Export& one : out_.scope.exports_of(member.key))
+      until = std::max(until.value_or(one.time.end), one.time.end);
   }
   if (out_.account) return;
   if (coverage.unmetered != Millis{}) add_to_tables(State::unmetered, {}, {{coverage.unmetered}});
@@ -63,6 +65,19 @@ Outcome<void> StatementTally::add_day(const Hours& hours, std::span<const Label>
     for (const Share& share : hour.shares)
       if (!share.hidden) add_share(share, by_job);
   }
+  return add_jobs(by_job, labels);
+}
+
+Outcome<void> StatementTally::add_shares(std::span<const Share> shares,
+                                         std::span<const Label> labels) {
+  std::vector<Use> by_job(labels.size() + 1);
+  for (const Share& share : shares)
+    add_share(share, by_job);
+  return add_jobs(by_job, labels);
+}
+
+/// The first of `by_job` is free time, and the others belong to the labels.
+Outcome<void> StatementTally::add_jobs(std::span<const Use> by_job, std::span<const Label> labels) {
   if (by_job.front().held != Millis{}) add_to_tables(State::free, {}, {by_job.front()});
   for (std::size_t i = 0; i < labels.size(); ++i) {
     const Use& use = by_job[i + 1];

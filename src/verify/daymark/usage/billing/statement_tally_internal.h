@@ -19,6 +19,10 @@ class StatementTally {
   /// Errors: those of PriceList::price_of.
   [[nodiscard]] Outcome<void> add_day(const Hours& hours, std::span<const Label> labels);
 
+  /// The same for shares that are in no summary.
+  [[nodiscard]] Outcome<void> add_shares(std::span<const Share> shares,
+                                         std::span<const Label> labels);
+
   void finish();
 
  private:
@@ -32,6 +36,7 @@ class StatementTally {
   [[nodiscard]] std::string name_in(Column column, const Label& label) const;
   void add_to_tables(State state, const Label& label, const Sum& sum);
   void add_share(const Share& share, std::vector<Use>& by_job);
+  [[nodiscard]] Outcome<void> add_jobs(std::span<const Use> by_job, std::span<const Label> labels);
 
   const PriceList* prices_;
   Statement& out_;

@@ -132,6 +132,8 @@ std::vector<std::string> notes_of(const Statement& statement, Language language)
   if (statement.simulated_gpus != 0) add(phrase::simulated, statement.simulated_gpus);
   if (statement.gpus_without_orders != 0)
     add(phrase::without_orders, statement.gpus_without_orders);
+  if (statement.exported_gpus != 0) add(phrase::exported, statement.exported_gpus);
+  if (statement.unsigned_jobs != 0) add(phrase::unsigned_jobs, statement.unsigned_jobs);
   if (statement.currency) add(phrase::prices);
   if (statement.account) add(phrase::exclusive);
   add(phrase::committed, to_hex(statement.root).substr(0, root_digits), statement.log_index.value,

@@ -143,12 +143,16 @@ Use prorate(const Use& use, const TimeRange& whole, const TimeRange& part) {
           usage::prorate(use.activity, whole, part)};
 }
 
-Millis SummaryHead::metered_within(const TimeRange& range) const {
+Millis length_within(std::span<const TimeRange> ranges, const TimeRange& range) {
   Millis out;
-  for (auto one = std::ranges::upper_bound(metered, range.start, {}, &TimeRange::end);
-       one != metered.end() && one->start < range.end; ++one)
+  for (auto one = std::ranges::upper_bound(ranges, range.start, {}, &TimeRange::end);
+       one != ranges.end() && one->start < range.end; ++one)
     out = out + one->within(range).length();
   return out;
+}
+
+Millis SummaryHead::metered_within(const TimeRange& range) const {
+  return length_within(metered, range);
 }
 
 std::vector<Byte> print_head(const SummaryHead& head) {

@@ -60,6 +60,9 @@ struct Use {
 /// As usage::prorate.
 [[nodiscard]] Use prorate(const Use& use, const TimeRange& whole, const TimeRange& part);
 
+/// How much of `range` the `ranges` cover. They are in order and do not overlap.
+[[nodiscard]] Millis length_within(std::span<const TimeRange> ranges, const TimeRange& range);
+
 /// A job had the same fraction of the GPU throughout `time`: `use.held` divided by its length.
 struct Share {
   TimeRange time;
