@@ -19,13 +19,12 @@
 #include "daymark/order/proven.h"
 #include "daymark/tlog/tree.h"
 
-namespace daymark::usage {
-class FleetUsage;
-}
-
 namespace daymark::console {
 
 using Json = nlohmann::ordered_json;
+
+class AccountSums;
+struct StatementCheck;
 
 /// The trusted charters of one fleet, and the log as far as it was read. Not thread-safe.
 struct Session {
@@ -33,8 +32,9 @@ struct Session {
   std::vector<const order::Charter*> succession;  ///< from the first on, by proven amendments
   tlog::Tree log;
   order::ProofScratch scratch;
-  std::optional<crypto::SecretSigner> key;   ///< Only in the instance that signs.
-  std::shared_ptr<usage::FleetUsage> usage;  ///< Only in the instance that adds up usage proofs.
+  std::optional<crypto::SecretSigner> key;    ///< Only in the instance that signs.
+  std::shared_ptr<AccountSums> accounts;      ///< Only in the instance that adds up summaries.
+  std::shared_ptr<StatementCheck> statement;  ///< Only in the instance that verifies a statement.
 
   /// Errors: errc::order_charter where none of the succession has this hash.
   [[nodiscard]] Result<const order::Charter*> charter(const Digest& hash) const;

@@ -23,10 +23,10 @@ const hasLink = () => !isSaved && filterOf('trust') !== '';
 
 /** What went wrong, or nothing. */
 async function followLink(): Promise<string> {
-  const [trust, token] = [filterOf('trust'), filterOf('token')];
-  setFilters({ trust: '', token: '' });
+  const [trust, token, usage] = [filterOf('trust'), filterOf('token'), filterOf('usage')];
+  setFilters({ trust: '', token: '', usage: '' });
   try {
-    await acceptLink(trust, token);
+    await acceptLink(trust, token, usage);
     return '';
   } catch (error) {
     return isDenied(error) ? say('linkSpent') : (error as Error).message;

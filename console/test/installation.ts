@@ -55,6 +55,18 @@ export class Installation {
   }
 
   run(...words: string[]): unknown {
+    return this.runAllowing([0], ...words);
+  }
+
+  now(): number {
+    return Date.now() + Number(readText(this.clock));
+  }
+
+  advance(span: string) {
+    this.run('clock', 'advance', span, '--clock-file', this.clock);
+  }
+
+  runAllowing(statuses: (number | null)[], ...words: string[]): unknown {
     const options = {
       env: this.env,
       cwd: this.folder,
@@ -66,7 +78,7 @@ export class Installation {
       ['--clock-file', this.clock, ...words, '--json'],
       options,
     );
-    assert.equal(status, 0, `daymark ${words.join(' ')}: ${stdout}${stderr}`);
+    assert.ok(statuses.includes(status), `daymark ${words.join(' ')}: ${stdout}${stderr}`);
     return JSON.parse(stdout);
   }
 

@@ -1,12 +1,12 @@
-// Usage from two simulated GPUs, through the authority and through exported proofs.
+// Usage from two simulated GPUs, through the authority and through a statement's proof.
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { isDeepStrictEqual } from 'node:util';
 import type { Page } from 'playwright-core';
-import { decode, encode, type Item } from '../src/base/cbor';
-import { numberText } from '../src/words/language';
-import { bring, go, inspect, press, sees } from './browser';
+import { minute } from '../src/base/time';
+import { bring, go, inspect, nothingIsGreen, sees } from './browser';
 import { Installation, until } from './installation';
-import { scratchFolder } from './paths';
+import { savedPage, scratchFolder } from './paths';
 import { scene } from './scene';
 
 const accounts = ['物理', '<img/src=x>'];
@@ -32,15 +32,31 @@ const step = scene('usage', install, async (fleet, open) => ({
   page: await open(fleet.link()),
 }));
 
-function exported(fleet: Installation, name: string, ...options: string[]): Buffer {
-  fleet.run('usage', 'export', '--out', name, ...options);
-  return readFileSync(`${fleet.folder}/${name}`);
+/** A day on which both jobs ran. */
+let today = '';
+let month = '';
+
+interface Statement {
+  lines: { state: string; account: string; gpu_seconds: number; utilisation: number }[];
 }
 
+/** The name, hours and utilisation of each allocated line. */
 const rowsOf = async (page: Page) =>
   (await page.locator('.accounts tbody tr').allInnerTexts())
-    .map((row) => row.trim().replace(/\s+/g, ' '))
-    .sort();
+    .map((row) => row.split('\t'))
+    .filter(([state]) => state === 'allocated')
+    .map((cells) => [cells[1], cells.at(-4), cells.at(-2)]);
+
+function expectedRows(fleet: Installation) {
+  const { lines } = fleet.runAllowing([0, 3], 'usage', 'statement', '--month', month) as Statement;
+  return lines
+    .filter(({ state }) => state === 'allocated')
+    .map((line) => [
+      line.account,
+      (line.gpu_seconds / 3600).toFixed(2),
+      `${Math.round(100 * line.utilisation)}%`,
+    ]);
+}
 
 step('a new fleet has curves before its first hourly report', async ({ page, fleet }) => {
   await sees(page, 'No usage has been reported yet');
@@ -53,64 +69,88 @@ step('a new fleet has curves before its first hourly report', async ({ page, fle
     fleet.setClock(Math.round((minutes / 60) * 128) / 128);
     return (await page.locator('.curve polyline').count()) === 3;
   });
-  assert.match(await page.locator('.usage-figure b').first().innerText(), /^(≤ \d+|0)%$/);
-  await page.locator('.curve svg').first().hover();
+  assert.match(await page.locator('.usage-figure b').first().innerText(), /^\d+%$/);
+  await page.locator('.curve svg').last().hover();
   await sees(page, /^[\d.]+ per hour$/);
   assert.equal(await page.locator('.usage-figure .mark.server').count(), 3);
 });
 
-step('hours by account are those of the program', async ({ page, fleet }) => {
-  const proof = exported(fleet, 'host.proof');
-  const { lines } = fleet.run('usage', 'fleet', 'host.proof', '--by', 'account') as {
-    lines: { account: string; chip_seconds: number; joules: number }[];
+step('a host and a GPU have their own curves', async ({ page, fleet }) => {
+  fleet.advance('4m');
+  today = new Date(fleet.now() - 2 * minute).toISOString().slice(0, 10);
+  month = today.slice(0, 7);
+  const hoursOf = async (choice: { index: number } | string) => {
+    await page.getByLabel('Host or GPU').selectOption(choice);
+    await until(async () => (await page.locator('.curve polyline').count()) === 3);
+    await page.locator('h1').hover();
+    return Number(await page.locator('.usage-figure b').last().innerText());
   };
-  assert.ok(accounts.every((name) => lines.some(({ account }) => account === name)));
-  const expected = lines
-    .map(
-      ({ account, chip_seconds, joules }) =>
-        `${account || 'Outside any job'} s ${numberText(chip_seconds / 3600)} ${numberText(joules / 3.6e6)}`,
-    )
-    .sort();
-  await bring(page, proof, 'host.proof');
-  await sees(page, 'This table counts 2 of 2 GPUs');
-  assert.deepEqual(await rowsOf(page), expected);
-
-  const renamed = Buffer.from(proof);
-  renamed.write('化学', proof.indexOf('物理'));
-  for (const [name, file, message] of [
-    ['copy', proof, /copy has GPUs that are counted from another proof instead: .*gpu0/],
-    ['renamed', renamed, 'renamed is not counted. It is not a usage proof'],
-    ['empty', Buffer.alloc(0), 'empty is empty'],
-    ['old', exported(fleet, 'old', '--month', '2020-01'), 'covers a different period'],
-  ] as const) {
-    await bring(page, file, name);
-    await sees(page, message);
-    assert.deepEqual(await rowsOf(page), expected);
-  }
-  await inspect(page, 'usage');
-  await press(page, 'Clear the files');
-  await page.locator('.accounts').waitFor({ state: 'detached' });
+  const host = await hoursOf({ index: 1 });
+  await inspect(page, 'usage-host');
+  const gpu = await hoursOf(fleet.started.chips[0]?.chip ?? '');
+  assert.ok(gpu > 0.04 && Math.abs(host / gpu - 2) < 0.2, `${host} and ${gpu} hours`);
 });
 
-step('foreign GPUs and missing hosts are named', async ({ fleet, open }) => {
-  const page = await open(fleet.link(), {
+step('hours by account are those of the program', async ({ page, fleet }) => {
+  fleet.advance('25h');
+  await go(page, '#/usage');
+  await page.reload();
+  await page.getByLabel('Month').selectOption(month);
+  await sees(page, accounts[0] ?? '');
+  await until(async () => isDeepStrictEqual(await rowsOf(page), expectedRows(fleet)));
+  assert.deepEqual(
+    (await rowsOf(page)).map(([name]) => name),
+    [...accounts].sort(),
+  );
+  assert.equal(await page.locator('input[type=file]').count(), 0);
+  await inspect(page, 'usage');
+});
+
+step('without the usage key, a tab learns no account', async ({ fleet, open }) => {
+  const page = await open(fleet.link().replace(/&usage=\w+/, ''), {
     locale: 'zh-CN',
     colorScheme: 'dark',
     viewport: { width: 360, height: 800 },
   });
-  await page.locator('.curve').first().waitFor();
-  await page.route('**/standings?*', async (route) => {
-    const [rows] = decode(await (await route.fetch()).body()) as [Item[]];
-    rows[1] = [new Uint8Array(16), 'H20', '1', 1, 0, 'node9/gpu0'];
-    await route.fulfill({ body: Buffer.from(encode([rows, null])) });
-  });
+  await page.locator('.usage-row').waitFor();
   await go(page, '#/usage');
-  await page.reload();
-  await bring(page, readFileSync(`${fleet.folder}/host.proof`));
-  await sees(page, /不属于本机群，未计入：\w{32}。/);
-  await sees(page, '有 1 张加速卡缺少证明，所在主机：node9。');
+  await page.getByLabel('月份').selectOption(month);
+  await sees(page, '（未知）');
   await inspect(page, 'usage-zh-CN');
-  await page.unrouteAll({ behavior: 'ignoreErrors' });
+  await bring(page, readFileSync(`${fleet.home}/client/usage.pub`), 'usage.pub');
+  await sees(page, 'usage.pub 不是私钥');
+  await bring(page, readFileSync(`${fleet.home}/client/usage.key`));
+  await sees(page, accounts[0] ?? '');
+  await page.close();
+});
+
+step('a customer verifies a statement on the saved page', async ({ fleet, open }) => {
+  const days = ['--from', today, '--to', today];
+  fleet.run('usage', 'statement', ...days, '--account', '物理', '--out', 'customer');
+  const proof = readFileSync(`${fleet.folder}/customer.proof`);
+  const page = await open(`file://${savedPage}#/proof`, { offline: true });
+  await bring(page, proof, 'customer.proof');
+  await sees(page, 'Consistent, but not checked against a trusted charter');
+  await page.getByLabel('Fingerprint').fill('1'.repeat(64));
+  await sees(page, 'The proof is from another fleet');
+  await nothingIsGreen(page);
+  await page.getByLabel('Fingerprint').fill(fleet.started.fingerprint);
+  await sees(page, /^Verified under your charter$/);
+  await sees(page, /^This statement covers the jobs of account 物理 on 1 of the fleet's 2 GPUs/);
+  await sees(page, 'slurm:1');
+  await inspect(page, 'statement');
+
+  const renamed = Buffer.from(proof);
+  renamed.write('slurm:7', proof.indexOf('slurm:1'));
+  for (const [file, message] of [
+    [renamed, `/gpu0 on ${today}`],
+    [proof.subarray(0, -40), /damaged or was changed: item \d/],
+  ] as const) {
+    await bring(page, file);
+    await sees(page, message);
+    await nothingIsGreen(page);
+    assert.equal(await page.locator('.accounts').count(), 0);
+  }
   await page.close();
 });
 

@@ -1,32 +1,33 @@
-// The questions of console/core/usage.cc. The core keeps the sums between them.
+// The questions of console/core/usage.cc. The core keeps its sums between them.
 import type { Bytes } from '../base/bytes';
 
-export interface AccountSums {
-  /** Empty for time outside any job, and "?" if the job's account was not recorded. */
-  account: string;
-  chipMillis: number;
-  joules: number;
+export interface HoursTable {
+  /** What is covered, what is not, and who measured it. */
+  summary: string;
+  /** The heading, the lines and the total. */
+  rows: string[][];
+  /** The other columns have numbers. */
+  nameColumns: number;
 }
 
-/** GPUs are given by their chip IDs. */
-export interface UsageReport {
-  /** Empty if the proofs cover all time. */
-  month: string;
-  accounts: AccountSums[];
-  counted: number;
-  /** Up to when all the counted GPUs have signed their records. */
-  asOf: number;
-  /** Jobs whose account the sender could have changed. */
-  unsignedJobs: number;
-  isSimulated: boolean;
-  missing: string[];
-  partial: string[];
-  proofs: { file: string; isRefused: boolean; duplicates: string[]; others: string[] }[];
+export interface UsageStatement extends HoursTable {
+  notes: string[];
+  isComplete: boolean;
+  /** The fingerprints of the fleet's charters. */
+  charters: string[];
+}
+
+/** It names the entry of the proof that is wrong. */
+export interface Damage {
+  damage: string;
 }
 
 export interface UsageQuestions {
-  beginUsage: [[gpus: [chip: Bytes, model: string][]], null];
-  /** Refused as `usage_wrong` if the proof is for another period than the first. */
-  addUsageProof: [[name: string, file: Bytes], null];
-  reportUsage: [[], UsageReport];
+  addStatementBytes: [[piece: Bytes], Damage | null];
+  finishStatement: [[], UsageStatement | Damage];
+  /** Answers with the body for POST /usage/summaries. */
+  beginAccounts: [[month: string, now: number, keys: Bytes[]], string];
+  /** Answers with the start of the next page. */
+  addSummaries: [[page: Bytes], number | null];
+  reportAccounts: [[], HoursTable & { lacksKey: boolean }];
 }

@@ -1,33 +1,32 @@
-// GPU hours by account, from the files of `daymark usage export`. They never leave the page.
-import { type Bytes, fromHex } from '../base/bytes';
+// GPU hours by account, from the summaries that the authority has collected. The page decrypts the
+// names, and the usage key never leaves it.
+import { type Bytes, fromHex, textOfFile } from '../base/bytes';
+import { bytes, must, tuple, unsigned } from '../base/shape';
 import { Verifier } from '../core/verifier';
 import { say } from '../words/language';
-import type { Chip } from './fleet';
+import type { Api } from './api';
 
-/** Reads one file at a time. `skipped` says why files that the report does not list were left out. */
-export async function sumAccounts(
-  chips: Chip[],
-  files: File[],
-  read: (file: File) => Promise<Bytes>,
-) {
+/** Returns the key that decrypts, in hexadecimal, from a file of `daymark keygen`. */
+export function parseUsageKey(name: string, content: Bytes): string {
+  const text = textOfFile(content).trim();
+  const key = /^daymark-(?:secret|opening)-key [^]*^open ([0-9a-f]{64})\s*$/m.exec(text)?.[1];
+  must(key, say('accounts.noKey', name));
+  return key;
+}
+
+/** `month` is in UTC, such as "2027-03". */
+export async function sumAccounts(api: Api, month: string, keys: string[]) {
   const verifier = new Verifier();
-  const skipped: string[] = [];
   try {
-    await verifier.ask(
-      'beginUsage',
-      chips.map(({ id, listed }): [Bytes, string] => [fromHex(id), listed.model]),
-    );
-    for (const file of files) {
-      const content = await read(file).catch(
-        (error: unknown) => void skipped.push((error as Error).message),
-      );
-      if (!content) continue;
-      await verifier.ask('addUsageProof', file.name, content).catch((error: unknown) => {
-        if ((error as Error).name !== 'usage_wrong') throw error;
-        skipped.push(say('accounts.otherPeriod', file.name));
-      });
+    const { now } = await api.cbor('/usage/charters', tuple({ now: unsigned, charters: bytes() }));
+    const scope = fromHex(await verifier.ask('beginAccounts', month, now, keys.map(fromHex)));
+    for (let after = 0; ;) {
+      const page = await api.bytes(`/usage/summaries?after=${after}`, scope);
+      const next = await verifier.ask('addSummaries', page);
+      if (next === null) return { ...(await verifier.ask('reportAccounts')), asOf: now };
+      must(next > after, say('otherAnswer'));
+      after = next;
     }
-    return { ...(await verifier.ask('reportUsage')), skipped };
   } finally {
     verifier.close();
   }

@@ -1,19 +1,13 @@
-// The fleet's usage as the authority derives it from attestations (GET /usage). None of it is signed.
+// The fleet's usage as the authority derives it from attestations (GET /usage) and from summaries
+// (GET /usage/hours). None of it is signed.
 import { flag, list, must, object, optional, type Shape, text, unsigned } from '../base/shape';
-import { second } from '../base/time';
+import { hour, second } from '../base/time';
 import type { Api } from './api';
 
-const pagesMax = 100;
+const pagesMax = 2000;
 const time: Shape<number> = (value) => unsigned(Date.parse(text(value)));
 const decimal: Shape<number> = (value) => unsigned(Number(text(value)));
-const intervalShape = object({
-  start: time,
-  gpu_ms: unsigned,
-  joules: unsigned,
-  teraops_low: unsigned,
-  teraops_high: unsigned,
-  teraops_peak: unsigned,
-});
+const intervalShape = object({ start: time, gpu_ms: unsigned, joules: unsigned });
 const pageShape = object({
   history: list(object({ step_s: unsigned, intervals: list(intervalShape, 1000) }), 16),
   items: list(
@@ -28,7 +22,33 @@ const pageShape = object({
   next: optional(decimal),
 });
 
-export type Interval = ReturnType<typeof intervalShape>;
+const hoursShape = object({
+  items: list(
+    object({
+      start: time,
+      gpu_ms: unsigned,
+      joules: unsigned,
+      known_ms: unsigned,
+      busy_ms: unsigned,
+    }),
+    1000,
+  ),
+  until: time,
+  next: optional(decimal),
+});
+
+export interface Interval extends ReturnType<typeof intervalShape> {
+  /** The time for which drivers reported a utilisation, and that time multiplied by its mean. */
+  known_ms?: number;
+  busy_ms?: number;
+}
+
+export interface Series {
+  intervals: Interval[];
+  step: number;
+  /** The last interval may end early. */
+  until: number;
+}
 
 export interface Allowance {
   used: number;
@@ -79,4 +99,34 @@ export async function fetchUsage(api: Api): Promise<Usage> {
     if (next === undefined) return usage;
     after = next;
   }
+}
+
+/** Adds up the intervals that begin within the same step. */
+export function regroup(intervals: Interval[], step: number): Interval[] {
+  const sums = new Map<number, Required<Interval>>();
+  for (const one of intervals) {
+    const start = one.start - (one.start % step);
+    const sum = sums.get(start) ?? { start, gpu_ms: 0, joules: 0, known_ms: 0, busy_ms: 0 };
+    for (const name of ['gpu_ms', 'joules', 'known_ms', 'busy_ms'] as const)
+      sum[name] += one[name] ?? 0;
+    sums.set(start, sum);
+  }
+  return [...sums.values()].sort((a, b) => a.start - b.start);
+}
+
+/** The last `days` days in UTC, including today, of these GPUs or else of the whole fleet. */
+export async function fetchHours(api: Api, days: number, chips?: string[]): Promise<Series> {
+  const all: Series = { intervals: [], step: hour, until: 0 };
+  for (const filter of chips?.map((chip) => `&chip=${chip}`) ?? ['']) {
+    for (let after = 0, pages = 0; ; pages++) {
+      must(pages < pagesMax, 'a list is too long');
+      const path = `/usage/hours?days=${days}${filter}&after=${after}`;
+      const { items, until, next } = await api.json(path, hoursShape);
+      all.intervals = regroup([...all.intervals, ...items], hour);
+      all.until = Math.max(all.until, until);
+      if (next === undefined) break;
+      after = next;
+    }
+  }
+  return all;
 }

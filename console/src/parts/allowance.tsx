@@ -19,7 +19,7 @@ export function shareText(one: Allowance): string {
   return `${numberText(Math.floor(permille) / 10)}%`;
 }
 
-export function Bar({ share, warns }: { share: number; warns?: boolean }) {
+function Bar({ share, warns }: { share: number; warns?: boolean }) {
   return (
     <span class={warns ? 'usage-bar full' : 'usage-bar'}>
       <i style={{ width: `${100 * share}%` }} />

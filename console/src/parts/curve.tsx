@@ -1,10 +1,9 @@
-// A quantity over time, as a line or as the band between two bounds.
+// A quantity over time, as a line.
 import { timeText } from '../base/time';
 
 export interface Point {
   start: number;
-  low: number;
-  high: number;
+  value: number;
 }
 
 interface CurveProps {
@@ -50,14 +49,10 @@ function Shapes({ points, step, from, to, cursor, most }: CurveProps & { most: n
   return (
     <>
       {unbrokenRuns(points, step).map((run, i) => {
-        const upper = line(run, ({ high }) => high);
+        const upper = line(run, ({ value }) => value);
         return (
           <g key={i}>
             <polygon points={[...upper, ...line(run, () => 0).reverse()].join(' ')} />
-            <polygon
-              class="curve-band"
-              points={[...upper, ...line(run, ({ low }) => low).reverse()].join(' ')}
-            />
             <polyline points={upper.join(' ')} />
           </g>
         );
@@ -69,7 +64,7 @@ function Shapes({ points, step, from, to, cursor, most }: CurveProps & { most: n
 
 export function Curve(props: CurveProps) {
   const { points, step, from, to, top, scaleText, label, cursor, onCursor } = props;
-  const most = top ?? roundTop(Math.max(0, ...points.map(({ high }) => high)));
+  const most = top ?? roundTop(Math.max(0, ...points.map(({ value }) => value)));
   const moveTo = (time: number) =>
     onCursor(Math.max(from, Math.min(to - step, time - (time % step))));
   const follow = ({ clientX, currentTarget }: { clientX: number; currentTarget: Element }) => {

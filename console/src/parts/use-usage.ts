@@ -1,32 +1,58 @@
 // Shares the fleet's usage among the screens, and reads it again while one of them shows it.
 import { useEffect } from 'preact/hooks';
 import { second } from '../base/time';
-import { fetchUsage, type Usage } from '../model/usage';
+import { fetchHours, fetchUsage, type Series, type Usage } from '../model/usage';
 import type { Watch } from '../model/watch';
 import { type Outcome, useSnapshot } from './hooks';
 
-const latest = new WeakMap<Watch, Outcome<Usage> & { dueAt: number }>();
-
-export function usageOf(watch: Watch): Outcome<Usage> {
-  return latest.get(watch) ?? {};
+interface Source<T> {
+  name: string;
+  load: () => Promise<T>;
+  /** The seconds between two loads, which grow with their cost. */
+  pause: number;
 }
 
-async function refresh(watch: Watch) {
-  const { dueAt = 0, ...known } = latest.get(watch) ?? {};
+type Entry = Outcome<unknown> & { dueAt: number };
+
+const latest = new WeakMap<Watch, Map<string, Entry>>();
+
+const outcomeOf = <T>(watch: Watch, name: string) =>
+  (latest.get(watch)?.get(name) ?? {}) as Outcome<T>;
+
+export const usageOf = (watch: Watch) => outcomeOf<Usage>(watch, 'usage');
+
+async function refresh(watch: Watch, { name, load, pause }: Source<unknown>) {
+  const entries = latest.get(watch) ?? new Map<string, Entry>();
+  latest.set(watch, entries);
+  const { dueAt = 0, ...known } = entries.get(name) ?? {};
   if (!watch.fleet.isListed || Date.now() < dueAt) return;
-  latest.set(watch, { ...known, dueAt: Infinity });
-  const outcome = await fetchUsage(watch.api).then(
+  entries.set(name, { ...known, dueAt: Infinity });
+  const outcome = await load().then(
     (value) => ({ value }),
     (error: unknown) => ({ ...known, error: error as Error }),
   );
-  const pause = Math.max(5, watch.fleet.chips.size / 200) * second;
-  latest.set(watch, { ...outcome, dueAt: Date.now() + pause });
+  entries.set(name, { ...outcome, dueAt: Date.now() + Math.max(5, pause) * second });
   dispatchEvent(new Event('hashchange'));
 }
 
 /** After an error, the last value stays. */
-export function useUsage(): Outcome<Usage> {
+function useSource<T>(source: Source<T>): Outcome<T> {
   const snapshot = useSnapshot();
-  useEffect(() => void refresh(snapshot.watch), [snapshot]);
-  return usageOf(snapshot.watch);
+  useEffect(() => void refresh(snapshot.watch, source), [snapshot, source.name]);
+  return outcomeOf(snapshot.watch, source.name);
+}
+
+export function useUsage(): Outcome<Usage> {
+  const { api, fleet } = useSnapshot().watch;
+  return useSource({ name: 'usage', load: () => fetchUsage(api), pause: fleet.chips.size / 200 });
+}
+
+/** The arguments are those of fetchHours. */
+export function useHours(days: number, chips?: string[]): Outcome<Series> {
+  const { api, fleet } = useSnapshot().watch;
+  return useSource({
+    name: JSON.stringify([days, chips]),
+    load: () => fetchHours(api, days, chips),
+    pause: ((chips?.length ?? fleet.chips.size) * days) / 40,
+  });
 }

@@ -151,6 +151,7 @@ export function ChipScreen({ subject }: { subject: string }) {
         </Card>
         <Card title={say('did')}>
           <Usage statement={statement} basis={standingBasis(outlook)} />
+          <a href={`#/usage?of=${subject}`}>{say('usage.ofGpu')}</a>
         </Card>
         <Card title={say('forecast')}>
           <Forecast outlooks={[outlook]} />

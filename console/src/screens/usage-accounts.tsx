@@ -1,145 +1,77 @@
-// GPU hours by account, and what the dropped proofs leave out.
+// GPU hours by account for one month.
 import { useState } from 'preact/hooks';
-import { hour } from '../base/time';
-import type { AccountSums } from '../core/usage';
-import { sumAccounts } from '../model/accounts';
-import { chipName, type Fleet } from '../model/fleet';
-import { Bar } from '../parts/allowance';
-import { BasisLine, Mark } from '../parts/basis';
-import { Card, Progress } from '../parts/blocks';
-import { FilesDrop, readFile } from '../parts/files';
-import { useSnapshot, useTask } from '../parts/hooks';
-import { listText, numberText, say } from '../words/language';
+import { parseUsageKey, sumAccounts } from '../model/accounts';
+import { keyFileSizeMax } from '../model/key-file';
+import { BasisLine } from '../parts/basis';
+import { Card, Field, Progress } from '../parts/blocks';
+import { FileDrop, readFile } from '../parts/files';
+import { useKept, useLoaded, useSnapshot, useTask } from '../parts/hooks';
+import { Hours } from '../parts/statement';
+import { useHours } from '../parts/use-usage';
+import { language, say } from '../words/language';
 
-type Report = Awaited<ReturnType<typeof sumAccounts>>;
+/** A month of summaries has about 100 kB for each GPU. */
+const unaskedGpusMax = 256;
 
-const proofSizeMax = 128 * 1024 * 1024;
-const namesMax = 12;
-const joulesPerKwh = 3.6e6;
-
-function shortList(all: string[]): string {
-  const names = [...new Set(all)].sort();
-  const more = names.length - namesMax;
-  return listText(more > 0 ? [...names.slice(0, namesMax), say('accounts.more', more)] : names);
-}
-
-function gapsOf(
-  { skipped, proofs, missing, partial, unsignedJobs }: Report,
-  { chips }: Fleet,
-): string[] {
-  const nameOf = (id: string) => {
-    const chip = chips.get(id);
-    return chip ? chipName(chip) : id;
-  };
-  const names = (ids: string[]) => shortList(ids.map(nameOf));
-  const hosts = shortList(missing.map((id) => chips.get(id)?.name?.host ?? nameOf(id)));
-  return [
-    ...skipped,
-    ...proofs.flatMap(({ file, isRefused, duplicates, others }) => [
-      isRefused && say('accounts.refused', file),
-      duplicates.length > 0 && say('accounts.duplicates', file, names(duplicates)),
-      others.length > 0 && say('accounts.others', file, names(others)),
-    ]),
-    missing.length > 0 && say('accounts.missing', missing.length, hosts),
-    partial.length > 0 && say('accounts.partial', names(partial)),
-    unsignedJobs > 0 && say('accounts.unsigned', unsignedJobs),
-  ].filter((gap) => gap !== false);
-}
-
-function AccountName({ account }: AccountSums) {
-  if (account !== '' && account !== '?') return <bdi>{account}</bdi>;
-  return <i class="quiet">{say(account ? 'accounts.unknown' : 'accounts.noJob')}</i>;
-}
-
-function AccountTable({ report }: { report: Report }) {
-  const { chips } = useSnapshot().watch.fleet;
-  const { accounts, counted, missing, month, asOf } = report;
-  const sum = (name: 'chipMillis' | 'joules') => accounts.reduce((all, one) => all + one[name], 0);
-  const millis = sum('chipMillis');
-  // Without its enrolment, only the server says that a GPU belongs to this fleet.
-  const uncounted = new Set(missing);
-  const by = [...chips.values()].every(({ id, enrolment }) => enrolment ?? uncounted.has(id))
-    ? 'signed'
-    : 'server';
-  return (
-    <>
-      <p>
-        {say(
-          'accounts.coverage',
-          counted,
-          counted + missing.length,
-          month || say('accounts.allTime'),
-        )}{' '}
-        {report.isSimulated && say('accounts.simulated')}
-        <BasisLine by={by} asOf={asOf} />
-      </p>
-      <table class="accounts">
-        <thead>
-          <tr>
-            <th>{say('accounts.account')}</th>
-            <th>{say('usage.hours')}</th>
-            <th>kWh</th>
-          </tr>
-        </thead>
-        <tbody>
-          {[...accounts]
-            .sort((a, b) => b.chipMillis - a.chipMillis)
-            .map((one) => (
-              <tr key={one.account}>
-                <td>
-                  <AccountName {...one} />{' '}
-                  <Mark by={report.unsignedJobs ? 'file' : by} asOf={asOf} />
-                  <Bar share={one.chipMillis / (millis || 1)} />
-                </td>
-                <td>{numberText(one.chipMillis / hour)}</td>
-                <td>{numberText(one.joules / joulesPerKwh)}</td>
-              </tr>
-            ))}
-        </tbody>
-        <tfoot>
-          <tr>
-            <td>{say('accounts.total')}</td>
-            <td>{numberText(millis / hour)}</td>
-            <td>{numberText(sum('joules') / joulesPerKwh)}</td>
-          </tr>
-        </tfoot>
-      </table>
-    </>
+function lastMonths(now: number): string[] {
+  const date = new Date(now);
+  return Array.from({ length: 36 }, (_, ago) =>
+    new Date(Date.UTC(date.getUTCFullYear(), date.getUTCMonth() - ago)).toISOString().slice(0, 7),
   );
 }
 
 export function Accounts() {
-  const { fleet } = useSnapshot().watch;
-  const [files, setFiles] = useState<File[]>([]);
-  const task = useTask<Report>();
-  const count = (all: File[]) => {
-    setFiles(all);
-    if (all.length === 0) task.clear();
-    else
-      task.run(() =>
-        sumAccounts([...fleet.chips.values()], all, (file) => readFile(file, proofSizeMax)),
-      );
-  };
-  const report = task.value;
+  const { watch, now } = useSnapshot();
+  const months = lastMonths(now);
+  const [month = months[0] ?? '', setMonth] = useState<string>();
+  const [isAsked, setAsked] = useState(false);
+  const [dropped, setDropped] = useKept<string[]>(watch.access, []);
+  const keys = [watch.access.usageKey ?? [], dropped].flat();
+  const isSmall = watch.fleet.chips.size <= unaskedGpusMax;
+  const reportedUntil = useHours(2).value?.until;
+  const isWanted = watch.fleet.isListed && reportedUntil !== undefined && (isSmall || isAsked);
+  const sums = useLoaded(
+    () =>
+      isWanted ? sumAccounts(watch.api, month, keys).then((all) => ({ ...all, month })) : undefined,
+    [isWanted, month, keys.join(), language, isSmall && reportedUntil],
+  );
+  const reading = useTask<never>();
+  const addKey = (file: File) =>
+    reading.run(async () => {
+      setDropped([...dropped, parseUsageKey(file.name, await readFile(file, keyFileSizeMax))]);
+      return undefined;
+    });
+  const table = sums.value?.month === month ? sums.value : undefined;
+  if (reportedUntil === undefined) return null;
   return (
     <Card title={say('accounts.title')}>
-      <p class="quiet">
-        {say('accounts.hint')} <code>daymark usage export --out HOST.proof</code>
-      </p>
-      {fleet.isListed && (
-        <FilesDrop label={say('accounts.drop')} onFiles={(more) => count([...files, ...more])} />
-      )}
-      <Progress of={task} />
-      <div role="status">
-        {report &&
-          gapsOf(report, fleet).map((gap, i) => (
-            <p key={i} class="notice warn">
-              {gap}
-            </p>
+      <Field label={say('accounts.month')}>
+        <select value={month} onChange={({ currentTarget }) => setMonth(currentTarget.value)}>
+          {months.map((one) => (
+            <option key={one}>{one}</option>
           ))}
-      </div>
-      {report && report.counted > 0 && <AccountTable report={report} />}
-      {files.length > 0 && <button onClick={() => count([])}>{say('accounts.clear')}</button>}
+        </select>
+      </Field>
+      {!isWanted && <button onClick={() => setAsked(true)}>{say('accounts.load')}</button>}
+      <Progress of={{ error: reading.error ?? sums.error, busy: isWanted && !table }} />
+      {table?.lacksKey && (
+        <>
+          <p class="notice warn">{say('accounts.needsKey')}</p>
+          <FileDrop label={say('accounts.key')} onFile={addKey} />
+        </>
+      )}
+      {table && (
+        <>
+          <p>
+            {table.summary}
+            <BasisLine by="server" asOf={table.asOf} />
+          </p>
+          <Hours {...table} />
+        </>
+      )}
+      <p class="quiet">
+        {say('accounts.hint')} <code>daymark usage statement --month {month}</code>
+      </p>
     </Card>
   );
 }

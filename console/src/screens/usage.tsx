@@ -1,16 +1,17 @@
-// The fleet's usage over time: a row of small charts for the fleet's screen, and a screen of its own.
+// Usage over time: a row of small charts for the fleet's screen, and a screen of its own.
 import { useMemo, useState } from 'preact/hooks';
 import { chosenZone, day, hour, minute, second, timeText } from '../base/time';
 import { ApiError } from '../model/api';
-import type { Interval, Usage } from '../model/usage';
+import { type Chip, chipName } from '../model/fleet';
+import { type Interval, regroup, type Series, type Usage } from '../model/usage';
 import { AllowanceBar, shareText } from '../parts/allowance';
 import { Mark } from '../parts/basis';
 import { Empty } from '../parts/blocks';
 import { Curve } from '../parts/curve';
-import { type Outcome, useSnapshot } from '../parts/hooks';
+import { useSnapshot } from '../parts/hooks';
 import { filterOf, setFilters } from '../parts/route';
-import { useUsage } from '../parts/use-usage';
-import { numberText, say } from '../words/language';
+import { useHours, useUsage } from '../parts/use-usage';
+import { language, numberText, say } from '../words/language';
 import { Accounts } from './usage-accounts';
 
 const ranges = [
@@ -23,8 +24,8 @@ type Range = (typeof ranges)[number];
 
 interface Metric {
   name: 'utilisation' | 'power' | 'hours';
-  /** The value in an interval, or its lower and upper bound. It is empty if that is unknown. */
-  of: (interval: Interval, step: number) => number[];
+  /** The value in an interval of that length, if it is known. */
+  of: (interval: Interval, length: number) => number | undefined;
   text: (value: number) => string;
   top?: number;
 }
@@ -37,20 +38,20 @@ function powerText(watts: number): string {
   return watts >= 1e3 ? `${rounded(watts / 1e3)} kW` : `${rounded(watts)} W`;
 }
 
-const metrics: Metric[] = [
-  {
-    name: 'utilisation',
-    of: ({ teraops_low, teraops_high, teraops_peak }) =>
-      teraops_peak ? [teraops_low / teraops_peak, teraops_high / teraops_peak] : [],
-    text: (share) => `${Math.round(100 * share)}%`,
-    top: 1,
-  },
+const utilisation: Metric = {
+  name: 'utilisation',
+  of: ({ known_ms, busy_ms = 0 }) => (known_ms ? busy_ms / known_ms : undefined),
+  text: (share) => `${Math.round(100 * share)}%`,
+  top: 1,
+};
+
+const amounts: Metric[] = [
   {
     name: 'power',
-    of: ({ joules }, step) => (joules ? [(joules * second) / step] : []),
+    of: ({ joules }, length) => (joules ? (joules * second) / length : undefined),
     text: powerText,
   },
-  { name: 'hours', of: ({ gpu_ms }, step) => [gpu_ms / step], text: rounded },
+  { name: 'hours', of: ({ gpu_ms }, length) => gpu_ms / length, text: rounded },
 ];
 
 /** The last day, unless the fleet is so new that only minutes make a curve. */
@@ -61,28 +62,27 @@ function usualRange(usage?: Usage): Range {
 }
 
 function Charts({
-  intervals,
-  step,
+  series: { intervals, step, until },
+  metrics,
   isLarge,
 }: {
-  intervals: Interval[];
-  step: number;
+  series: Series;
+  metrics: Metric[];
   isLarge: boolean;
 }) {
   const [cursor, setCursor] = useState<number>();
   const from = intervals[0]?.start ?? 0;
   const to = (intervals.at(-1)?.start ?? 0) + step;
   const shown = cursor ?? to - step;
-  const current = intervals.find(({ start }) => start === shown);
+  const endOf = (start: number) => Math.min(start + step, until);
   const totalHours = intervals.reduce((sum, { gpu_ms }) => sum + gpu_ms, 0) / hour;
   const chart = ({ name, of, text, top }: Metric) => {
     const points = intervals.flatMap((one) => {
-      const [low, high] = of(one, step);
-      return low === undefined ? [] : [{ start: one.start, low, high: high ?? low }];
+      const value = of(one, endOf(one.start) - one.start);
+      return value === undefined ? [] : [{ start: one.start, value }];
     });
-    const value = [...new Set(current && of(current, step).map(text))]
-      .join('–')
-      .replace(/^0%–/, '≤ ');
+    const current = points.find(({ start }) => start === shown);
+    const value = current ? text(current.value) : '';
     const isTotal = name === 'hours' && !cursor;
     const figure = name === 'hours' && value ? say('usage.perHour', value) : value;
     return (
@@ -90,15 +90,19 @@ function Charts({
         <h2>{isLarge ? say(`usage.${name}`) : <a href="#/usage">{say(`usage.${name}`)}</a>}</h2>
         <p class="usage-figure" aria-live={cursor ? 'polite' : 'off'}>
           <b>{isTotal ? rounded(totalHours) : figure || say('unknown')}</b>{' '}
-          <Mark by="server" asOf={shown + step} />
-          <small>{isTotal ? say('usage.since', timeText(from)) : timeText(shown + step)}</small>
+          <Mark by="server" asOf={endOf(shown)} />
+          <small>{isTotal ? say('usage.since', timeText(from)) : timeText(endOf(shown))}</small>
         </p>
-        <Curve
-          {...{ points, step, from, to, top, cursor }}
-          onCursor={setCursor}
-          scaleText={isLarge ? text : undefined}
-          label={say('usage.chart', say(`usage.${name}`), timeText(from), timeText(to))}
-        />
+        {intervals.length === 0 ? (
+          <p class="usage-note">{say('usage.noSummaries')}</p>
+        ) : (
+          <Curve
+            {...{ points, step, from, to, top, cursor }}
+            onCursor={setCursor}
+            scaleText={isLarge ? text : undefined}
+            label={say('usage.chart', say(`usage.${name}`), timeText(from), timeText(to))}
+          />
+        )}
         {isLarge && <p class="usage-note">{say(`usage.${name}.means`)}</p>}
       </section>
     );
@@ -139,24 +143,42 @@ function absenceText(error?: Error): string {
   return error ? say('usage.failed', error.message) : say('loading');
 }
 
-function Tiles({
-  value: usage,
-  error,
-  range,
-  isLarge,
-}: Outcome<Usage> & { range: Range; isLarge: boolean }) {
+function within({ span }: Range, now: number, series: Series): Series {
+  const intervals = series.intervals.filter(({ start }) => start + series.step > now - span);
+  return { ...series, intervals };
+}
+
+/** The charts that come from the hourly summaries of these GPUs, or else of all. */
+function HourlyCharts(props: {
+  range: Range;
+  metrics: Metric[];
+  isLarge: boolean;
+  chips?: string[];
+}) {
+  const { range, chips, ...others } = props;
   const { now } = useSnapshot();
+  const { value: hours, error } = useHours(Math.ceil(range.span / day) + 1, chips);
+  if (!hours) return <p class="card quiet">{absenceText(error)}</p>;
+  const step = Math.max(range.step, hour);
+  const series = { ...hours, step, intervals: regroup(hours.intervals, step) };
+  return <Charts {...others} series={within(range, now, series)} />;
+}
+
+function FleetTiles({ range, isLarge }: { range: Range; isLarge: boolean }) {
+  const { now } = useSnapshot();
+  const { value: usage, error } = useUsage();
+  const { value: hours, error: hoursError } = useHours(Math.ceil(range.span / day) + 1);
   // Filtering the list of GPUs does not draw the charts again.
   return useMemo(() => {
     if (!usage) return <p class="card quiet">{absenceText(error)}</p>;
-    const intervals =
-      usage.history.get(range.step)?.filter(({ start }) => start + range.step > now - range.span) ??
-      [];
+    const intervals = usage.history.get(range.step) ?? [];
+    const series = within(range, now, { intervals, step: range.step, until: Infinity });
     const isNew = [...usage.history.values()].every(({ length }) => length === 0);
     return (
       <div class={isLarge ? 'usage-grid' : 'usage-row'}>
-        {intervals.length > 0 ? (
-          <Charts intervals={intervals} step={range.step} isLarge={isLarge} />
+        <HourlyCharts {...{ range, isLarge }} metrics={[utilisation]} />
+        {series.intervals.length > 0 ? (
+          <Charts {...{ series, isLarge }} metrics={amounts} />
         ) : (
           <div class="card usage-none">
             <Empty title={say(isNew ? 'usage.none' : 'usage.noneInRange')}>
@@ -167,22 +189,52 @@ function Tiles({
         <AllowanceTile usage={usage} isLarge={isLarge} />
       </div>
     );
-  }, [usage, error, range, chosenZone()]);
+  }, [usage, error, hours, hoursError, range, chosenZone(), language]);
 }
 
 export function FleetUsage() {
-  const usage = useUsage();
-  return <Tiles {...usage} range={usualRange(usage.value)} isLarge={false} />;
+  return <FleetTiles range={usualRange(useUsage().value)} isLarge={false} />;
+}
+
+/** `of` is a host's name or a chip ID. */
+function ScopeChoice({ chips, of }: { chips: Chip[]; of: string }) {
+  const host = chips.find(({ id }) => id === of)?.name?.host ?? of;
+  const hosts = [...new Set(chips.flatMap(({ name }) => name?.host ?? []))];
+  const gpus = chips.filter(({ id, name }) => id === of || name?.host === host);
+  const inOrder = new Intl.Collator('en', { numeric: true });
+  return (
+    <select
+      aria-label={say('usage.scope')}
+      value={of}
+      onChange={({ currentTarget }) => setFilters({ of: currentTarget.value })}
+    >
+      <option value="">{say('usage.wholeFleet')}</option>
+      {gpus.map((chip) => (
+        <option key={chip.id} value={chip.id}>
+          {chipName(chip)}
+        </option>
+      ))}
+      {hosts
+        .sort((a, b) => inOrder.compare(a, b))
+        .map((name) => (
+          <option key={name}>{name}</option>
+        ))}
+    </select>
+  );
 }
 
 export function UsageScreen() {
   const usage = useUsage();
   const range = ranges.find(({ name }) => name === filterOf('range')) ?? usualRange(usage.value);
+  const all = [...useSnapshot().watch.fleet.chips.values()];
+  const of = filterOf('of');
+  const chips = all.filter(({ id, name }) => id === of || name?.host === of).map(({ id }) => id);
   return (
     <>
       {usage.value && (
         <div class="usage-head">
           <p class="quiet">{usage.error ? absenceText(usage.error) : say('usage.delay')}</p>
+          <ScopeChoice chips={all} of={chips.length > 0 ? of : ''} />
           <select
             aria-label={say('usage.range')}
             value={range.name}
@@ -196,7 +248,13 @@ export function UsageScreen() {
           </select>
         </div>
       )}
-      <Tiles {...usage} range={range} isLarge />
+      {chips.length > 0 ? (
+        <div class="usage-grid">
+          <HourlyCharts {...{ range, chips }} metrics={[utilisation, ...amounts]} isLarge />
+        </div>
+      ) : (
+        <FleetTiles range={range} isLarge />
+      )}
       <Accounts />
     </>
   );

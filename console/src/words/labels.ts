@@ -120,14 +120,22 @@ export const labels = {
   unlawful: ['invalid', '无效', '無效'],
   unjudged: ['not checked', '未核实', '未核實'],
 
-  proofQuestion: ['Verify an evidence bundle', '核实证据包', '核實證據包'],
+  proofQuestion: [
+    'Verify an evidence bundle or a usage statement',
+    '核实证据包或用量对账单',
+    '核實證據包或用量對帳單',
+  ],
   charter: ['Charter', '章程', '章程'],
   trustedCharter: [
     'Fingerprint of the charter that you trust',
     '您信任的章程的指纹',
     '您信任的章程的指紋',
   ],
-  bundleFile: ['Evidence bundle of a GPU', '加速卡的证据包', '加速卡的證據包'],
+  bundleFile: [
+    'Evidence bundle of a GPU, or proof of a usage statement',
+    '加速卡的证据包，或用量对账单的证明',
+    '加速卡的證據包，或用量對帳單的證明',
+  ],
   dossierQuestion: ['View a dossier of evidence', '查看答复材料', '檢視答覆材料'],
   reportFile: ['Report file (JSON)', '报告文件（JSON）', '報告檔案（JSON）'],
   level: ['Level', '等级', '等級'],

@@ -251,9 +251,9 @@ export const sentences = {
     '{0} 過大：此類檔案至多 {1} 位元組。',
   ],
   noBundle: [
-    '{0} is not a GPU evidence bundle. If it is an archive, unpack it first. For other kinds of proof, use daymark verify.',
-    '{0} 不是加速卡的证据包。若是压缩包请先解压；其他证明请用 daymark verify。',
-    '{0} 不是加速卡的證據包。若是壓縮檔請先解壓；其他證明請用 daymark verify。',
+    '{0} is not a GPU evidence bundle or the .proof file of a usage statement. If it is an archive, unpack it first. For other kinds of proof, use daymark verify.',
+    '{0} 不是加速卡的证据包，也不是用量对账单的 .proof 文件。若是压缩包请先解压；其他证明请用 daymark verify。',
+    '{0} 不是加速卡的證據包，也不是用量對帳單的 .proof 檔案。若是壓縮檔請先解壓；其他證明請用 daymark verify。',
   ],
   tooManyBundles: [
     'You can save at most {0} bundles at a time. Filter the list first.',

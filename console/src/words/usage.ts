@@ -1,11 +1,19 @@
 // The text of the usage charts and of the hours by account.
 export const usage = {
-  'usage.utilisation': ['Utilisation', '算力利用率', '算力使用率'],
+  'usage.utilisation': ['Utilisation', '利用率', '使用率'],
   'usage.utilisation.means': [
-    'Operations as a share of the GPUs’ peak rate. The band lies between the meter’s lower and upper bound. If a driver reports no tensor activity, the upper bound is the share of time in which programs ran. Models with an unknown peak are left out.',
-    '运算量占加速卡峰值算力的比例。色带表示计量的上下限。驱动不提供张量活跃度时，上限即有程序运行的时间占比。峰值未知的型号不计入。',
-    '運算量占加速卡峰值算力的比例。色帶表示計量的上下限。驅動程式不提供張量活躍度時，上限即有程式執行的時間占比。峰值未知的型號不計入。',
+    'The mean of the percentage that the GPUs’ driver reports, for each hour.',
+    '加速卡驱动所报告百分比的每小时平均值。',
+    '加速卡驅動程式所回報百分比的每小時平均值。',
   ],
+  'usage.noSummaries': [
+    'No host has sent a summary for this time. If collection is off, run daymark usage collect.',
+    '尚无主机发送这段时间的汇总。如果未开启收集，请运行 daymark usage collect。',
+    '尚無主機傳送這段時間的彙總。如果未開啟收集，請執行 daymark usage collect。',
+  ],
+  'usage.scope': ['Host or GPU', '主机或加速卡', '主機或加速卡'],
+  'usage.wholeFleet': ['Whole fleet', '整个机群', '整個機群'],
+  'usage.ofGpu': ['Usage over time', '用量曲线', '用量曲線'],
   'usage.power': ['Power', '功率', '功率'],
   'usage.power.means': [
     'The average power of all GPUs together, without their servers and cooling.',
@@ -86,58 +94,42 @@ export const usage = {
   'usage.range.7d': ['Last 7 days', '最近 7 天', '最近 7 天'],
   'usage.range.30d': ['Last 30 days', '最近 30 天', '最近 30 天'],
   'accounts.title': ['GPU hours by account', '各账户的卡时', '各帳戶的卡時'],
+  'accounts.month': ['Month (UTC)', '月份（UTC）', '月份（UTC）'],
+  'accounts.load': ['Add up this month', '汇总该月', '彙總該月'],
   'accounts.hint': [
-    'Hosts send no account names to the authority. This page verifies and adds up the files that each host’s operator exports with',
-    '主机不会把账户名发给管理机构。本页可核实并汇总各主机导出的文件，导出命令为',
-    '主機不會把帳戶名稱傳給管理機構。本頁可核實並彙總各主機匯出的檔案，匯出指令為',
+    'For a statement that a customer can verify, run',
+    '如需可供客户验证的对账单，请运行',
+    '如需可供客戶驗證的對帳單，請執行',
   ],
-  'accounts.drop': ['Usage proofs', '用量证明', '用量證明'],
-  'accounts.clear': ['Clear the files', '清除文件', '清除檔案'],
-  'accounts.account': ['Account', '账户', '帳戶'],
-  'accounts.total': ['Total', '合计', '合計'],
-  'accounts.noJob': ['Outside any job', '无作业时段', '無作業時段'],
-  'accounts.unknown': ['Account not recorded', '未记录账户', '未記錄帳戶'],
-  'accounts.coverage': [
-    'This table counts {0} of {1} {1:GPU|GPUs} for {2}.',
-    '本表计入 {0} 张加速卡（共 {1} 张），统计期间：{2}。',
-    '本表計入 {0} 張加速卡（共 {1} 張），統計期間：{2}。',
+  'accounts.needsKey': [
+    'Some names are encrypted to a usage key that this tab does not have. Choose its file, which is usually client/usage.key. A server that supplies this page could read the key, so use a saved copy of the console if somebody else runs the authority.',
+    '部分名称加密给了本标签页没有的用量密钥。请选择其文件，通常为 client/usage.key。提供本页面的服务器能够读取该密钥，因此如果管理机构由他人运行，请使用已保存的控制台副本。',
+    '部分名稱加密給了本分頁沒有的用量金鑰。請選擇其檔案，通常為 client/usage.key。提供本頁面的伺服器能夠讀取該金鑰，因此如果管理機構由他人執行，請使用已儲存的主控台副本。',
   ],
-  'accounts.allTime': ['the whole recorded time', '全部记录', '全部記錄'],
-  'accounts.simulated': ['It includes simulated usage.', '其中含模拟数据。', '其中含模擬資料。'],
-  'accounts.more': ['{0} more', '另外 {0} 个', '另外 {0} 個'],
-  'accounts.refused': [
-    '{0} is not counted. It is not a usage proof, or it was damaged or changed after the export.',
-    '{0} 未计入：它不是用量证明，或在导出后已损坏或被改动。',
-    '{0} 未計入：它不是用量證明，或在匯出後已損毀或遭改動。',
+  'accounts.key': ['Usage key', '用量密钥', '用量金鑰'],
+  'accounts.noKey': [
+    '{0} is not a secret key. Choose the file that ends in .key.',
+    '{0} 不是私钥。请选择以 .key 结尾的文件。',
+    '{0} 不是私密金鑰。請選擇以 .key 結尾的檔案。',
   ],
-  'accounts.otherPeriod': [
-    '{0} is not counted, because it covers a different period from the first proof.',
-    '{0} 未计入：其统计期间与第一份证明不同。',
-    '{0} 未計入：其統計期間與第一份證明不同。',
+  'statement.incomplete': [
+    'Verified under your charter, but incomplete',
+    '已按您的章程核实，但对账单不完整',
+    '已依您的章程核實，但對帳單不完整',
   ],
-  'accounts.duplicates': [
-    '{0} has GPUs that are counted from another proof instead: {1}.',
-    '{0} 中的以下加速卡已按另一份证明计入：{1}。',
-    '{0} 中的以下加速卡已依另一份證明計入：{1}。',
+  'statement.damaged': [
+    'The proof is damaged or was changed: {0}',
+    '该证明已损坏或被更改：{0}',
+    '該證明已損毀或遭更改：{0}',
   ],
-  'accounts.others': [
-    '{0} has GPUs that are not in this fleet and are not counted: {1}.',
-    '{0} 中的以下加速卡不属于本机群，未计入：{1}。',
-    '{0} 中的以下加速卡不屬於本機群，未計入：{1}。',
+  'statement.otherFleet': [
+    'The proof is from another fleet, or is older than the charter that you trust. Its fleet’s fingerprint is {0}.',
+    '该证明来自另一个机群，或早于您信任的章程。其机群指纹为 {0}。',
+    '該證明來自另一個機群，或早於您信任的章程。其機群指紋為 {0}。',
   ],
-  'accounts.missing': [
-    'There is no proof for {0} {0:GPU|GPUs} on {1}.',
-    '有 {0} 张加速卡缺少证明，所在主机：{1}。',
-    '有 {0} 張加速卡缺少證明，所在主機：{1}。',
-  ],
-  'accounts.partial': [
-    'The proof for {0} leaves out records of this period. Export the period again.',
-    '{0} 的证明未包含该期间的全部记录，请重新导出。',
-    '{0} 的證明未包含該期間的全部記錄，請重新匯出。',
-  ],
-  'accounts.unsigned': [
-    'The account is not signed for {0} {0:job|jobs}, so the sender could have changed it.',
-    '有 {0} 个作业的账户没有签名，发送方可能更改过。',
-    '有 {0} 個作業的帳戶沒有簽章，傳送方可能更改過。',
+  'statement.moreLines': [
+    'The total includes {0} more {0:line|lines}. daymark usage check --csv writes all of them.',
+    '合计还包含另外 {0} 行。daymark usage check --csv 可写出全部内容。',
+    '合計還包含另外 {0} 列。daymark usage check --csv 可寫出全部內容。',
   ],
 } as const;
