@@ -3,8 +3,9 @@
 #
 # Usage: bench/hosts.sh CFF2357_PROGRAM HOSTS IDLE_SECONDS [PART…]
 #
-# The parts are baselines, fleet, postgres and enrolment. A ratio is printed only if both of its sides were measured.
-# daymark, bench_hosts, bench_renewals and nginx must be in PATH. docs/design/scale.md describes the method.
+# The parts are baselines, fleet, postgres and enrolment, which are the default, and statements. A ratio is printed only if both of its
+# sides were measured. daymark, bench_hosts, bench_renewals, bench_statements and nginx must be in PATH.
+# docs/design/scale.md describes the method.
 # shellcheck disable=SC2016,SC2034,SC2154 # filters of jq; names shared with the sourced script
 set -euo pipefail
 cd "$(dirname "$0")/.."
@@ -19,6 +20,8 @@ out=$PWD/build/bench-hosts
 offset=0
 # shellcheck source=script/demo-parts.sh
 . script/demo-parts.sh
+# shellcheck source=bench/statements.sh
+. bench/statements.sh
 trap stop_all EXIT
 trap 'exit 130' INT TERM
 declare -A value=()
