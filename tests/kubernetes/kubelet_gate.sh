@@ -17,6 +17,8 @@ end() {
   exit
 }
 
+export DAYMARK_SYSFS=$work/sys
+mkdir "$DAYMARK_SYSFS"
 # No GPU's minor number is its index.
 start_node "$3" a:2 b:0 c:1 || end
 start_gate || end
@@ -32,14 +34,23 @@ for name in one two; do
 done
 [ "$failed" = 0 ] || end
 
-# The mock driver lists no processes, so these pods hold their GPUs without using them.
-advance_clock 0s
-advance_clock 2m
-daymark --clock-file "$work/clock" usage statement --from "$(date -u +%F)" --to "$(date -u -d '5 days' +%F)" --by account,namespace,workload,gpu \
-  --out "$work/statement" --json >"$work/statement.json"
-check "the statement bills each pod for its own GPU" jq -e '[.lines[] | select(.state == "allocated" and .gpu_seconds >= 115)]
-  | (map(.gpu) | unique | length) == length and all(.account == "default" and .namespace == "default")
-    and (map(.workload) - ["loader-node"]) == ["one-node", "two-node"]' "$work/statement.json" || cat "$work/statement.json"
+# The mock driver lists no processes, and the meter cannot see cgroups yet. Only the gate's permits tell it who holds a GPU.
+billed_seconds() { # WORKLOAD
+  daymark --clock-file "$work/clock" usage statement --from "$(date -u -d yesterday +%F)" --to "$(date -u -d '8 days' +%F)" --by account,namespace,workload \
+    --out "$work/statement" --json |
+    jq --arg name "$1" '[0, (.lines[] | select(.account == "default" and .namespace == "default" and .workload == $name) | .gpu_seconds)] | add | floor'
+}
+check_billing() { # WHAT
+  local name before billed
+  for name in one two; do
+    advance_clock 0s
+    before=$(billed_seconds $name-node)
+    advance_clock 5m
+    billed=$(($(billed_seconds $name-node) - before))
+    check "$1, pod $name is billed for five minutes of one GPU, and not for $billed s" test "$billed" -gt 200 -a "$billed" -lt 420
+  done
+}
+check_billing "with a permit"
 
 declare -A gpu_of=([/dev/nvidia2]=gpu0 [/dev/nvidia0]=gpu1 [/dev/nvidia1]=gpu2)
 suspend_gpu() { # GPU
@@ -58,4 +69,7 @@ check "the privileged pod keeps running" keeps_running calico
 check "it was never signalled, and never opened a GPU" never_printed 'signalled|opened|failed' calico
 check "the gate is removed" stop_gate
 check "which thaws the pod" keeps_running one
+mkdir "$DAYMARK_SYSFS/fs" && ln -s /sys/fs/cgroup "$DAYMARK_SYSFS/fs/cgroup"
+advance_clock 30m # The permits end.
+check_billing "by the kubelet's assignment"
 end

@@ -187,17 +187,11 @@ std::string GpuHolders::pod_of(const std::string& job) const {
   return job.starts_with(prefix) ? pod_names(sources_.pod_logs)[job.substr(prefix.size())] : "";
 }
 
-/// A pod is billed to its namespace.
 usage::JobLabel GpuHolders::label_of(const std::string& name) {
   if (const JobNote* const note = notes_.job_named(name)) return note->label;
   usage::JobLabel out;
   out.name = name;
-  const std::string pod = pod_of(name);
-  const std::size_t slash = pod.find('/');
-  if (slash == std::string::npos) return out;
-  out.account = out.pod_namespace = pod.substr(0, slash);
-  out.workload = workload_of(std::string_view(pod).substr(slash + 1));
-  return out;
+  return with_pod(std::move(out), pod_of(name));
 }
 
 JobId GpuHolders::holder_for(std::span<const JobHold> holds) {

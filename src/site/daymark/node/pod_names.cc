@@ -46,4 +46,12 @@ std::string workload_of(std::string_view pod) {
   return std::string(pod);
 }
 
+usage::JobLabel with_pod(usage::JobLabel label, std::string_view pod) {
+  const std::size_t slash = pod.find('/');
+  if (slash == std::string_view::npos) return label;
+  label.account = label.pod_namespace = pod.substr(0, slash);
+  label.workload = workload_of(pod.substr(slash + 1));
+  return label;
+}
+
 }  // namespace daymark::node

@@ -13,6 +13,7 @@
 #include "daymark/gate/permits/start_barrier.h"
 #include "daymark/node/job_names.h"
 #include "daymark/node/opening_report.h"
+#include "daymark/node/pod_names.h"
 
 namespace daymark::permits {
 
@@ -161,7 +162,8 @@ class EnforcementLoop {
   /// Usage records contain only a job's ID, so the node service needs the label that explains it.
   void label(const std::string& job, const std::string& chip) {
     if (std::exchange(labelled_[job], true)) return;
-    queue_label(chip, directory_.label_of(job));
+    queue_label(chip,
+                node::with_pod(directory_.label_of(job), pod_of_job(job, options_.places.pods)));
   }
 
   void queue_label(const std::string& chip, usage::JobLabel label) {
