@@ -63,7 +63,7 @@ export class Installation {
   }
 
   advance(span: string) {
-    this.run('clock', 'advance', span, '--clock-file', this.clock);
+    this.run('clock', 'advance', span);
   }
 
   runAllowing(statuses: (number | null)[], ...words: string[]): unknown {

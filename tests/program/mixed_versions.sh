@@ -15,6 +15,12 @@ host() { DAYMARK_HOME=$homes/host "$host_program" --clock-file "$homes/clock" "$
 agents() { jq -es "all($1)" "$homes"/host/chips/*/state.json; } # FILTER
 all_attest() { fleet chip list --json | jq -e '.items | length == 3 and all(.attestation != null)'; }
 
+metered_gpus() { # OPTION… : of a statement
+  fleet usage statement --from "$(date -u -d yesterday +%F)" --to "$(date -u -d tomorrow +%F)" --by gpu --out "$homes/statement" "$@" --json |
+    jq '[.lines[] | select(.state == "free" and .gpu_seconds > 60)] | length'
+}
+counts_proof() { host usage export --out "$homes/host.proof" && [ $(($(metered_gpus --include "$homes/host.proof") - $(metered_gpus))) = 2 ]; }
+
 mix() { # FLEET_PROGRAM HOST_PROGRAM
   fleet_program=$1 host_program=$2 homes=$(mktemp -d -p "$work")
   echo "authority: $fleet_program, host: $host_program"
@@ -30,6 +36,7 @@ mix() { # FLEET_PROGRAM HOST_PROGRAM
   succeeds fleet order sign "$homes/order" --key "$homes/fleet/law/keys/owner.key" --key "$homes/fleet/law/keys/regulator.key"
   succeeds fleet order submit "$homes/order"
   eventually "they get orders" agents '.orders_applied == 1 and .problems == []'
+  [ "$fleet_program" != "$present" ] || eventually "their proof counts in a statement" counts_proof
   succeeds host down
   succeeds fleet down
 }

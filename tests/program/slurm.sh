@@ -42,6 +42,7 @@ if mount -t tmpfs -o size=4k daymark-test "$work/small" 2>/dev/null; then
 fi
 check "the note goes" run DAYMARK_JOBS="$jobs" SLURM_JOB_ID=7 "$kit/epilog.sh"
 check "and others stay" is "$(cd "$jobs" && echo slurm-*)" "slurm-8 slurm-9"
+rm "$jobs"/slurm-*
 
 with_services || { finish "slurm: a real Slurm node needs --all"; exit; }
 [ "$(id -u)" = 0 ] || { finish "slurm: only root can start a node"; exit; }
@@ -75,7 +76,8 @@ DAYMARK_CHIPS=2
 DAYMARK_CHIPS_HERE=2"
 check "which says whose it is and what it holds" is "$(note "$job")" "$wanted"
 echo 0 >"$work/clock"
-check "a meter starts" env "LD_LIBRARY_PATH=$fakes" daymark --clock-file "$work/clock" up --detach
+printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-a" "watts 74" gpu "name NVIDIA H20" "uuid GPU-b" "watts 74" >"$work/gpus"
+check "a meter starts" env "LD_LIBRARY_PATH=$fakes" "DAYMARK_FAKE_NVML=$work/gpus" daymark --clock-file "$work/clock" up --detach
 advance_clock 3m --step 1m
 counted() {
   daymark usage report --by job,user,account --json | jq -e --arg job "slurm:$job" --arg user "$(id -un)" \
@@ -88,11 +90,21 @@ check "its note goes" until_true [ ! -e "$jobs/slurm-$job" ]
 check "the node is free" until_true node_idle
 
 # A statement agrees with Slurm's own accounting. Slurm counts whole seconds, and starts the prolog and the epilog a little later.
-advance_clock 0s
-timed() { sbatch --parsable --output /dev/null --account "$1" --gres="gpu:$2" --wrap "sleep $3"; } # ACCOUNT GPUS SECONDS
-declare -A gpus_of=([$(timed biology 2 14)]=2 [$(timed climate 1 21)]=1 [$(timed biology 1 8)]=1)
-for job in "${!gpus_of[@]}"; do check "job $job succeeds" until_true ended "$job"; done
-advance_clock 1m
+# The GPUs are free for a minute in between, because the meter records no holder for less than ten seconds.
+declare -A gpus_of=()
+run_job() { gpus_of[$(sbatch --parsable --output /dev/null --account "$1" --gres="gpu:$2" --wrap "sleep $3")]=$2; } # ACCOUNT GPUS SECONDS
+await_jobs() {
+  for job in "${!gpus_of[@]}"; do check "job $job succeeds" until_true ended "$job"; done
+  until_true node_idle
+  advance_clock 0s
+  advance_clock 1m
+}
+await_jobs
+run_job biology 2 12
+await_jobs
+run_job climate 1 24
+run_job biology 1 12
+await_jobs
 daymark usage statement --from "$(date -u -d yesterday +%F)" --to "$(date -u -d tomorrow +%F)" --by job,user,account,partition --out "$work/statement" \
   --json >"$work/statement.json"
 accounted() { sed -nE "/^JobId=$job /s/.* $1=([^ (]*).*/\1/p" "$work/completed"; } # FIELD

@@ -48,7 +48,9 @@ json 0 ".complete and .cost > 4.1 and .cost < 4.25 and $(hours '.model == "NVIDI
 check "a spreadsheet gets text" grep -q ",'=<b>climate," june.csv june.focus.csv
 check "the page gets text" grep -q '<td>=&lt;b&gt;climate</td>' june.html
 check "the authority has no names" bash -c '! grep -rqa "biology\|user1" home/authority'
-json 0 "$(hours '.state == "allocated"' 0.32)" "${june[@]}" --time-zone Europe/London
+json 0 "$(hours '.state == "allocated"' 0.32)" "${june[@]}" --time-zone Europe/London --out june
+check "no file of the earlier statement remains" test ! -e june.focus.csv
+json 2 '.error.text | contains("the account biology has")' "${june[@]}" --account Biology
 json 0 '.fleet.gpus == 0' "${june[@]}" --time-zone +08:00
 echo H100,2,EUR | cat <(echo model,price,currency) - >few.csv
 json 3 '.error.text | contains("NVIDIA L40S")' "${june[@]}" --prices few.csv --out partial
@@ -94,9 +96,9 @@ json 3 '.time.unmetered_seconds > 3500' usage statement --month "$year-07" --usa
 # The host's own proof has what it did not send.
 succeeds daymark usage export --out host.proof
 july=(usage statement --month "$year-07" --usage-key billing.key --include host.proof)
-json 3 ".time.unmetered_seconds < 300 and $(hours '.account == "biology"' 0.92)" "${july[@]}"
+json 3 ".time.unmetered_seconds < 300 and $(hours '.account == "biology"' 0.95)" "${july[@]}"
 json 3 .account "${july[@]}" --account biology --out july
 check "an account's part of it names nobody else" bash -c '! grep -qa "climate\|user2" july.proof'
-customer 3 ".result == \"verified\" and $(hours true 0.92)" july.proof --trust "$fingerprint"
+customer 3 ".result == \"verified\" and $(hours true 0.95)" july.proof --trust "$fingerprint"
 json 3 '.error.text | contains("prices.csv")' "${july[@]}" prices.csv
 finish

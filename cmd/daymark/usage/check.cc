@@ -80,7 +80,8 @@ Outcome<Exit> check_host_proof(ByteView file, CheckOptions options, const Sessio
     session.print(
         {{"result", "refused"}, {"reason", error_json(proof.error().code, session.language())}},
         "refused: this is not a valid usage proof: " +
-            describe(Failure(proof.error(), options.file), session.language()));
+            describe(Failure(proof.error(), options.file), session.language()) +
+            " The proof of a statement is the file that ends in .proof.");
     return Exit::negative;
   }
   if (!options.trust.empty() || !options.prices.empty()) {
@@ -125,8 +126,7 @@ Outcome<Exit> check_proof(const CheckOptions& options, const Session& session) {
           session);
     }
     return refuse(errc::usage_wrong, options.chips.empty() ? "--month" : "--chip",
-                  "The proof of a statement names its own period and GPUs. Pass the fleet's "
-                  "fingerprint with --trust.");
+                  "The proof of a statement names its own period and GPUs. Leave this option out.");
   }
   std::error_code is_pipe;
   const std::uintmax_t size = std::filesystem::file_size(options.file, is_pipe);

@@ -92,7 +92,7 @@ Outcome<Exit> export_usage(ReportOptions options, const Session& session) {
   session.print(
       {{"file", options.proof}, {"month", options.shape.month}},
       fmt::format("Wrote {}. It contains the names of jobs, programs, users and accounts. "
-                  "Pass it to `daymark usage fleet`.",
+                  "Pass it to `daymark usage statement --include` or `daymark usage fleet`.",
                   options.proof));
   return Exit::success;
 }

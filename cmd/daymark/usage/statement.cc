@@ -92,6 +92,10 @@ Outcome<std::vector<std::string>> write_statement_files(
   if (prices) {
     DAYMARK_CHECK(write_text(out.emplace_back(name + ".focus.csv"),
                              to_focus(statement, statement.tables.back(), *prices)));
+  } else {
+    // That of an earlier statement with this name could be sent to the wrong customer.
+    std::error_code none;
+    std::filesystem::remove(name + ".focus.csv", none);
   }
   return out;
 }

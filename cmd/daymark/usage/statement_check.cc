@@ -10,6 +10,7 @@
 #include "daymark/base/text.h"
 #include "daymark/order/errors.h"
 #include "daymark/report/statement_page.h"
+#include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/billing/proof_verifier.h"
 
 namespace daymark::cli {
@@ -61,7 +62,7 @@ Outcome<Exit> check_statement(std::istream& input, const StatementCheck& options
   const Outcome<billing::ProvenStatement> proven = verify_proof_items(input, std::move(request));
   if (!proven) {
     const Failure& why = proven.error();
-    if (why.error.code == errc::csv_malformed || why.error.code == errc::file_not_read)
+    if (why.error.code == errc::price_list_wrong || why.error.code == errc::file_not_read)
       return std::unexpected(why);
     return print_refused_proof(
         why, usage_phrase::check_damaged.format(language, options.file, describe(why, language)),

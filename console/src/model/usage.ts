@@ -28,12 +28,14 @@ const hoursShape = object({
       start: time,
       gpu_ms: unsigned,
       joules: unsigned,
+      longest_ms: unsigned,
       known_ms: unsigned,
       busy_ms: unsigned,
     }),
     1000,
   ),
   until: time,
+  collecting: flag,
   next: optional(decimal),
 });
 
@@ -41,6 +43,8 @@ export interface Interval extends ReturnType<typeof intervalShape> {
   /** The time for which drivers reported a utilisation, and that time multiplied by its mean. */
   known_ms?: number;
   busy_ms?: number;
+  /** The time for which any of the GPUs was metered, roughly. */
+  longest_ms?: number;
 }
 
 export interface Series {
@@ -48,6 +52,7 @@ export interface Series {
   step: number;
   /** The last interval may end early. */
   until: number;
+  isCollecting?: boolean;
 }
 
 export interface Allowance {
@@ -101,14 +106,17 @@ export async function fetchUsage(api: Api): Promise<Usage> {
   }
 }
 
-/** Adds up the intervals that begin within the same step. */
+/** Adds up the intervals that begin within the same step. They are simultaneous if it is an hour. */
 export function regroup(intervals: Interval[], step: number): Interval[] {
   const sums = new Map<number, Required<Interval>>();
-  for (const one of intervals) {
+  const none = { gpu_ms: 0, joules: 0, known_ms: 0, busy_ms: 0, longest_ms: 0 };
+  for (const { longest_ms = 0, ...one } of intervals) {
     const start = one.start - (one.start % step);
-    const sum = sums.get(start) ?? { start, gpu_ms: 0, joules: 0, known_ms: 0, busy_ms: 0 };
+    const sum = sums.get(start) ?? { start, ...none };
     for (const name of ['gpu_ms', 'joules', 'known_ms', 'busy_ms'] as const)
       sum[name] += one[name] ?? 0;
+    sum.longest_ms =
+      step === hour ? Math.max(sum.longest_ms, longest_ms) : sum.longest_ms + longest_ms;
     sums.set(start, sum);
   }
   return [...sums.values()].sort((a, b) => a.start - b.start);
@@ -121,9 +129,10 @@ export async function fetchHours(api: Api, days: number, chips?: string[]): Prom
     for (let after = 0, pages = 0; ; pages++) {
       must(pages < pagesMax, 'a list is too long');
       const path = `/usage/hours?days=${days}${filter}&after=${after}`;
-      const { items, until, next } = await api.json(path, hoursShape);
+      const { items, until, collecting, next } = await api.json(path, hoursShape);
       all.intervals = regroup([...all.intervals, ...items], hour);
       all.until = Math.max(all.until, until);
+      all.isCollecting = collecting;
       if (next === undefined) break;
       after = next;
     }

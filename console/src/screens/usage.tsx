@@ -48,7 +48,8 @@ const utilisation: Metric = {
 const amounts: Metric[] = [
   {
     name: 'power',
-    of: ({ joules }, length) => (joules ? (joules * second) / length : undefined),
+    of: ({ joules, longest_ms }, length) =>
+      joules ? (joules * second) / (longest_ms ?? length) : undefined,
     text: powerText,
   },
   { name: 'hours', of: ({ gpu_ms }, length) => gpu_ms / length, text: rounded },
@@ -144,7 +145,8 @@ function absenceText(error?: Error): string {
 }
 
 function within({ span }: Range, now: number, series: Series): Series {
-  const intervals = series.intervals.filter(({ start }) => start + series.step > now - span);
+  const end = Math.max(now, series.intervals.at(-1)?.start ?? 0);
+  const intervals = series.intervals.filter(({ start }) => start + series.step > end - span);
   return { ...series, intervals };
 }
 
@@ -228,6 +230,7 @@ export function UsageScreen() {
   const range = ranges.find(({ name }) => name === filterOf('range')) ?? usualRange(usage.value);
   const all = [...useSnapshot().watch.fleet.chips.values()];
   const of = filterOf('of');
+  const isOff = useHours(2).value?.isCollecting === false;
   const chips = all.filter(({ id, name }) => id === of || name?.host === of).map(({ id }) => id);
   return (
     <>
@@ -248,6 +251,7 @@ export function UsageScreen() {
           </select>
         </div>
       )}
+      {isOff && <p class="notice warn">{say('usage.collectionOff')}</p>}
       {chips.length > 0 ? (
         <div class="usage-grid">
           <HourlyCharts {...{ range, chips }} metrics={[utilisation, ...amounts]} isLarge />

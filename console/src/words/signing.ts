@@ -24,11 +24,15 @@ export const signing = {
     '登录后可查看加速卡的状态、用量和位置。',
     '登入後可檢視加速卡的狀態、用量和位置。',
   ],
-  'home.proof': ['Verify an evidence bundle', '核实证据包', '核實證據包'],
+  'home.proof': [
+    'Verify an evidence bundle or a usage statement',
+    '核实证据包或用量对账单',
+    '核實證據包或用量對帳單',
+  ],
   'home.proof.hint': [
-    'Check which orders a GPU has applied. This works offline.',
-    '核对一张加速卡执行过哪些指令，无需联网。',
-    '核對一張加速卡執行過哪些指令，無需連網。',
+    'Check which orders a GPU has applied, or the hours on a bill. This works offline.',
+    '核对一张加速卡执行过哪些指令，或账单上的卡时，无需联网。',
+    '核對一張加速卡執行過哪些指令，或帳單上的卡時，無需連網。',
   ],
 
   'step.check': ['Check this page', '校验本页', '校驗本頁'],

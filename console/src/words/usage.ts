@@ -7,9 +7,14 @@ export const usage = {
     '加速卡驅動程式所回報百分比的每小時平均值。',
   ],
   'usage.noSummaries': [
-    'No host has sent a summary for this time. If collection is off, run daymark usage collect.',
-    '尚无主机发送这段时间的汇总。如果未开启收集，请运行 daymark usage collect。',
-    '尚無主機傳送這段時間的彙總。如果未開啟收集，請執行 daymark usage collect。',
+    'No host has sent a summary for this time.',
+    '尚无主机发送这段时间的汇总。',
+    '尚無主機傳送這段時間的彙總。',
+  ],
+  'usage.collectionOff': [
+    'Hosts do not send their usage, so it is missing from the utilisation and the accounts. Run daymark usage collect to turn that on.',
+    '各主机未发送用量，因此利用率和账户中缺少这部分数据。可运行 daymark usage collect 开启。',
+    '各主機未傳送用量，因此使用率和帳戶中缺少這部分資料。可執行 daymark usage collect 開啟。',
   ],
   'usage.scope': ['Host or GPU', '主机或加速卡', '主機或加速卡'],
   'usage.wholeFleet': ['Whole fleet', '整个机群', '整個機群'],
@@ -93,7 +98,11 @@ export const usage = {
   'usage.range.24h': ['Last 24 hours', '最近 24 小时', '最近 24 小時'],
   'usage.range.7d': ['Last 7 days', '最近 7 天', '最近 7 天'],
   'usage.range.30d': ['Last 30 days', '最近 30 天', '最近 30 天'],
-  'accounts.title': ['GPU hours by account', '各账户的卡时', '各帳戶的卡時'],
+  'accounts.title': [
+    'The whole fleet’s GPU hours by account',
+    '整个机群各账户的卡时',
+    '整個機群各帳戶的卡時',
+  ],
   'accounts.month': ['Month (UTC)', '月份（UTC）', '月份（UTC）'],
   'accounts.load': ['Add up this month', '汇总该月', '彙總該月'],
   'accounts.hint': [
@@ -118,9 +127,9 @@ export const usage = {
     '已依您的章程核實，但對帳單不完整',
   ],
   'statement.damaged': [
-    'The proof is damaged or was changed: {0}',
-    '该证明已损坏或被更改：{0}',
-    '該證明已損毀或遭更改：{0}',
+    'The proof is damaged or was changed: {0} Download it again, or ask the sender for another copy.',
+    '该证明已损坏或被更改：{0}请重新下载，或请发送方重新提供。',
+    '該證明已損毀或遭更改：{0}請重新下載，或請傳送方重新提供。',
   ],
   'statement.otherFleet': [
     'The proof is from another fleet, or is older than the charter that you trust. Its fleet’s fingerprint is {0}.',

@@ -416,6 +416,14 @@ TEST_F(LimitsTest, AUsageHeadIsLoggedOnceAndOnlyIfTheAuthorityComputedIt) {
   EXPECT_EQ(ask("POST", "/usage/commitments", operators, entry).status, 404U);
 }
 
+TEST_F(LimitsTest, OnlyTheLatestWrappedKeyIsStored) {
+  const std::string admin = ring.grant(Role::admin);
+  const auto wrapped = [](char filling) { return "\x58\x20" + std::string(32, filling); };
+  post_twice("/usage/wrapped-key", admin, wrapped('k'));
+  post_twice("/usage/wrapped-key", admin, wrapped('m'));
+  EXPECT_EQ(ask("GET", "/usage/wrapped-key", admin).body, wrapped('m'));
+}
+
 TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
   const std::set<std::string_view> tested{"/orders",
                                           "/consequences",
@@ -448,6 +456,7 @@ TEST_F(LimitsTest, EveryPostIsTestedTwiceHere) {
                                           "/usage/collection",
                                           "/usage/summaries",
                                           "/usage/heads",
+                                          "/usage/wrapped-key",
                                           "/usage/commitments",
                                           "/admissions/group"};
   for (const Route& route : routes())

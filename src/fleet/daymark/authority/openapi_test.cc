@@ -287,7 +287,7 @@ class AnswersTest : public OpenApiTest {
         billing::period_of({yesterday, yesterday}, "UTC", [](UnixMillis) { return Millis{}; });
     bodies["/usage/collection"] =
         text(billing::sign_collection({world.charter().fleet, world.now, {}}, owner).value());
-    bodies["/usage/wrapped-key"] = "\x41\x01";
+    bodies["/usage/wrapped-key"] = "\x58\x20" + std::string(32, 'k');
     bodies["/usage/summaries"] = bodies["/usage/heads"] =
         text(billing::print_scope({period, period.range().end}));
     bodies["/usage/commitments"] = ask("post", "/usage/heads", known, bodies["/usage/heads"]).body;

@@ -69,7 +69,7 @@ class SummarySenderTest : public ::testing::Test {
     const billing::Member member{device.chip.key, {}, {}, start, {}};
     const auto days = authority::metering::stored_days(
         *records, authority::DocumentKind::usage_head, member, {start, now});
-    return coverage_of(member, days.value().heads, {start, now});
+    return coverage_of(member, days.value().heads, {{"UTC", {{start, {}}, {now, {}}}}, now});
   }
 
   order::testing::World world;

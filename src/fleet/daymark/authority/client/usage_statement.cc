@@ -5,6 +5,7 @@
 
 #include "daymark/authority/errors.h"
 #include "daymark/base/staging_directory.h"
+#include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/billing/commitment.h"
 #include "daymark/usage/billing/proof_writer.h"
@@ -56,6 +57,16 @@ Outcome<StatementStart> start_statement(const authority::AuthorityClient& server
       "The period has not begun. The authority's time is " + to_rfc3339(out.scope.until) + ".");
 }
 
+/// An account without jobs gets an empty statement, unless its name is evidently mistyped.
+Outcome<void> check_account_name(const std::string& account, const std::set<std::string>& known) {
+  if (known.contains(account)) return {};
+  const auto similar = std::ranges::find(known, ascii_lower(trim(account)),
+                                         [](const std::string& one) { return ascii_lower(one); });
+  if (similar == known.end()) return {};
+  return refuse(errc::usage_wrong, "--account",
+                "This account has no jobs, but the account " + sanitise(*similar) + " has.");
+}
+
 /// Returns nothing if the authority's summaries have changed since they were fetched.
 Outcome<std::optional<WrittenStatement>> try_statement(const authority::AuthorityClient& server,
                                                        const StatementOrder& order,
@@ -78,6 +89,7 @@ Outcome<std::optional<WrittenStatement>> try_statement(const authority::Authorit
                               });
   DAYMARK_CHECK(writer.begin(start.charters));
   DAYMARK_CHECK(add_summaries(server, scope, writer));
+  if (order.account) DAYMARK_CHECK(check_account_name(*order.account, writer.accounts()));
   DAYMARK_TRY(const std::string entry,
               server.post("/usage/heads", scope, statement_body_type, statement_limits));
   DAYMARK_TRY(const billing::Commitment head,

@@ -25,9 +25,9 @@ struct WrittenStatement {
 };
 
 /// The statement is what a verifier computes from the proof. It starts again if hosts send
-/// summaries of the period meanwhile. Errors: errc::usage_wrong if the period has not begun,
-/// errc::authority_busy if that happens too often, errc::file_not_written, and those of the client,
-/// ProofWriter and ProofVerifier.
+/// summaries of the period meanwhile. Errors: errc::usage_wrong if the period has not begun or the
+/// account is mistyped, errc::authority_busy if that happens too often, errc::file_not_written, and
+/// those of the client, ProofWriter and ProofVerifier.
 [[nodiscard]] Outcome<WrittenStatement> write_statement(const authority::AuthorityClient& server,
                                                         const StatementOrder& order,
                                                         crypto::SeriesOpener& opener,

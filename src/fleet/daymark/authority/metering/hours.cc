@@ -6,14 +6,20 @@
 #include "daymark/authority/metering/summaries.h"
 #include "daymark/authority/paging_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/usage/billing/collection.h"
 
 namespace daymark::authority::metering {
 
 namespace {
 
+struct HourSum {
+  billing::Use use;
+  Millis longest;  ///< The most that one GPU was metered.
+};
+
 struct HourSums {
-  std::map<UnixMillis, billing::Use> hours;  ///< By their start.
-  UnixMillis until;                          ///< The end of the latest share.
+  std::map<UnixMillis, HourSum> hours;  ///< By their start.
+  UnixMillis until;                     ///< The end of the latest share.
 };
 
 Result<void> add_summary_hours(ByteView encoded, HourSums& out) {
@@ -22,8 +28,12 @@ Result<void> add_summary_hours(ByteView encoded, HourSums& out) {
   DAYMARK_TRY(const billing::Hours parsed,
               billing::parse_hours(upload.hours, day, upload.labels.size()));
   for (std::size_t hour = 0; hour < parsed.size(); ++hour) {
+    const billing::TimeRange time = billing::range_of_hour(day, hour);
+    if (parsed.at(hour).shares.empty()) continue;
+    HourSum& sum = out.hours[time.start];
+    sum.longest = std::max(sum.longest, upload.head.head.metered_within(time));
     for (const billing::Share& share : parsed.at(hour).shares) {
-      out.hours[billing::range_of_hour(day, hour).start].add(share.use);
+      sum.use.add(share.use);
       out.until = std::max(out.until, share.time.end);
     }
   }
@@ -66,10 +76,15 @@ Outcome<net::HttpResponse> get_hours(Authority& authority, const RouteCall& call
   nlohmann::ordered_json out{{"items", nlohmann::ordered_json::array()},
                              {"until", to_rfc3339(sums.until)},
                              {"next", nullptr}};
+  DAYMARK_TRY(const std::vector<Byte> setting, stored_collection(authority.records()));
+  const Result<billing::Collection> collection = billing::parse_collection(setting);
+  out["collecting"] = collection && collection->reader;
   if (gpus.size() == page.limit) out["next"] = std::to_string(page.after + page.limit);
-  for (const auto& [start, use] : sums.hours) {
+  for (const auto& [start, sum] : sums.hours) {
+    const billing::Use& use = sum.use;
     out["items"].push_back({{"start", to_rfc3339(start)},
                             {"gpu_ms", use.held.value},
+                            {"longest_ms", sum.longest.value},
                             {"joules", use.joules},
                             {"known_ms", use.activity.known.value},
                             {"busy_ms", use.activity.busy.value}});

@@ -38,9 +38,12 @@ Outcome<std::optional<std::uint64_t>> each_member(Authority& authority, Document
   while (true) {
     DAYMARK_TRY(const auto chips, authority.records().chips_page({after, gpus_at_once}));
     if (chips.empty()) return std::nullopt;
-    DAYMARK_TRY(const std::vector<billing::Member> gpus, members.of(chips, true));
-    for (const billing::Member& gpu : gpus) {
+    DAYMARK_TRY(std::vector<billing::Member> gpus, members.of(chips, true));
+    for (billing::Member& gpu : gpus) {
       ++after;
+      // A later departure must not change the head of this period.
+      if (gpu.left >= range.end)
+        gpu = {gpu.key, gpu.name, gpu.model, gpu.joined, {}, gpu.enrolment};
       if (gpu.in_fleet(range).empty()) continue;
       DAYMARK_TRY(const StoredDays days, stored_days(authority.records(), kind, gpu, range));
       if (!take(print_member(gpu), gpu, days)) return after;
@@ -141,6 +144,9 @@ Outcome<net::HttpResponse> get_wrapped_key(Authority& authority, const RouteCall
 
 Outcome<net::HttpResponse> post_wrapped_key(Authority& authority, const RouteCall& call) {
   const ByteView body = bytes_of(call.request->body);
+  cbor::Reader in(body);
+  DAYMARK_CHECK(about(in.read_array_of_bytes<sizeof(crypto::ExchangeSecretKey)>(), "body"));
+  DAYMARK_CHECK(about(in.expect_end(), "body"));
   DAYMARK_CHECK(authority.records().put_document(
       {DocumentKind::wrapped_key, {}, {}, {body.begin(), body.end()}, authority.clock().now()}));
   return net::json_response(200, R"({"stored":true})");

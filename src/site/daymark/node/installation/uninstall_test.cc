@@ -23,11 +23,12 @@ struct Uninstall : testing::NewInstallation {
 TEST_F(Uninstall, ListsWhatCannotBeRecreated) {
   put_state("gpu0", "released", false);
   put_state("gpu1", "unprovisioned", false);
-  EXPECT_THAT(kinds(), ::testing::ElementsAre("keys"));
+  EXPECT_THAT(kinds(), ::testing::ElementsAre("keys", "keys"));
+  EXPECT_THAT(find_losses(directory)->back().text, ::testing::HasSubstr("usage.key"));
   put_state("gpu1", "licensed", true);
   put("chips/gpu0/usage.records");
   put("authority/log/checkpoint");
-  EXPECT_THAT(kinds(), ::testing::ElementsAre("gpus", "usage", "keys", "log"));
+  EXPECT_THAT(kinds(), ::testing::ElementsAre("gpus", "usage", "keys", "keys", "log"));
   EXPECT_THAT(find_losses(directory)->front().text, ::testing::HasSubstr("GPUs: gpu1."));
 }
 
@@ -35,7 +36,7 @@ TEST_F(Uninstall, ListsReplacedAuthoritiesAndAJoinedService) {
   put("authority.replaced-1/log/checkpoint");
   settings.joined = {NodeRole::witness, "http://127.0.0.1:7100", ""};
   put("law/settings.json", print_settings(settings));
-  EXPECT_THAT(kinds(), ::testing::ElementsAre("keys", "log", "charter"));
+  EXPECT_THAT(kinds(), ::testing::ElementsAre("keys", "keys", "log", "charter"));
   EXPECT_THAT(find_losses(directory)->back().text, ::testing::HasSubstr("--replace witness-"));
 }
 

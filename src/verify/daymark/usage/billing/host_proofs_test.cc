@@ -64,6 +64,8 @@ TEST_F(HostProofsTest, NoTimeCountsTwice) {
   include(0, 21);
   EXPECT_EQ(testing::minutes_of(statement()), truth);
   EXPECT_TRUE(statement().is_complete());
+  EXPECT_TRUE(to_text(statement(), Language::english).contains("≥ 0.00"))
+      << "half of biology's time has no utilisation";
   EXPECT_EQ(fleet.included.unused(), std::vector<std::string>{"host.proof: gpu0"});
 }
 

@@ -1,14 +1,15 @@
 #include "daymark/usage/billing/price_list.h"
 
 #include <algorithm>
+#include <charconv>
 #include <map>
 
 #include <fmt/format.h>
 
 #include "daymark/base/encoding.h"
-#include "daymark/base/errors.h"
 #include "daymark/base/named_table.h"
 #include "daymark/base/text.h"
+#include "daymark/usage/accounting_errors.h"
 
 namespace daymark::billing {
 
@@ -32,13 +33,39 @@ std::vector<std::string> model_words(std::string_view model) {
 
 std::unexpected<Failure> wrong_price_row(const NamedTable& table, std::string_view problem) {
   return refuse(
-      errc::csv_malformed, table.subject(),
+      errc::price_list_wrong, table.subject(),
       fmt::format("line {} ({}): {}", table.line(), sanitise(table.cell(model_column)), problem));
 }
 
-Outcome<double> price_in_row(const NamedTable& table) {
+/// Spreadsheets save a cell that is formatted as money with the sign of its currency.
+std::string_view without_currency_sign(std::string_view cell, std::string_view currency) {
+  constexpr auto signs = std::to_array<std::pair<std::string_view, std::string_view>>(
+      {{"€", "EUR"},
+       {"£", "GBP"},
+       {"$", "USD AUD CAD HKD NZD SGD TWD"},
+       {"¥", "CNY JPY"},
+       {"￥", "CNY JPY"},
+       {"元", "CNY TWD"},
+       {"\u00a0", ""}});
+  for (const auto& [sign, currencies] : signs) {
+    if (!currencies.empty() && !currencies.contains(currency)) continue;
+    if (cell.starts_with(sign)) cell = trim(cell.substr(sign.size()));
+    if (cell.ends_with(sign)) cell = trim(cell.substr(0, cell.size() - sign.size()));
+  }
+  return cell;
+}
+
+std::optional<double> decimal_in(std::string text) {
+  std::ranges::replace(text, ',', '.');
+  double out = 0;
+  const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);
+  if (error != std::errc{} || end != text.data() + text.size()) return std::nullopt;
+  return out;
+}
+
+Outcome<double> price_in_row(const NamedTable& table, std::string_view currency) {
   constexpr double price_max = 1e9;
-  const std::string_view cell = table.cell(price_column);
+  const std::string_view cell = without_currency_sign(table.cell(price_column), currency);
   const std::size_t comma = cell.find_first_not_of("0123456789");
   const bool may_be_thousands = comma >= 1 && comma <= 3 && cell.size() == comma + 4 &&
                                 cell[comma] == ',' && cell.front() != '0';
@@ -47,12 +74,12 @@ Outcome<double> price_in_row(const NamedTable& table) {
                                               "Leave it out, or use a decimal point",
                                               sanitise(cell)));
   }
-  const std::optional<double> price = table.number(price_column, table.cell(currency_column));
+  std::optional<double> price = table.number(price_column, table.cell(currency_column));
+  if (!price) price = decimal_in(std::string(cell));
   if (price && *price >= 0 && *price <= price_max) return *price;
-  return wrong_price_row(
-      table,
-      fmt::format("the price \"{}\" is not a number from 0 to a billion, without a currency sign",
-                  sanitise(cell)));
+  return wrong_price_row(table,
+                         fmt::format("the price \"{}\" is not an amount from 0 to a billion {}",
+                                     sanitise(table.cell(price_column)), currency));
 }
 
 Outcome<std::string> currency_in_row(const NamedTable& table) {
@@ -85,8 +112,8 @@ Outcome<PriceList> PriceList::parse(std::string bytes, std::string subject) {
     Entry entry{sanitise(model), model_words(model), 0, table.line()};
     if (entry.words.empty() && model != "*")
       return wrong_price_row(table, "the row names no model");
-    DAYMARK_TRY(entry.price, price_in_row(table));
     DAYMARK_TRY(const std::string currency, currency_in_row(table));
+    DAYMARK_TRY(entry.price, price_in_row(table, currency));
     if (!out.entries_.empty() && currency != out.currency_) {
       return wrong_price_row(table, fmt::format("the currency is {}, but earlier rows have {}",
                                                 currency, out.currency_));
@@ -100,7 +127,7 @@ Outcome<PriceList> PriceList::parse(std::string bytes, std::string subject) {
     out.entries_.push_back(std::move(entry));
   }
   if (out.entries_.empty())
-    return refuse(errc::csv_malformed, out.subject_, "the table has no prices");
+    return refuse(errc::price_list_wrong, out.subject_, "the table has no prices");
   return out;
 }
 
@@ -119,12 +146,12 @@ Outcome<double> PriceList::price_of(std::string_view model) const {
   }
   if (best == nullptr) {
     return refuse(
-        errc::csv_malformed, subject_,
+        errc::price_list_wrong, subject_,
         fmt::format("there is no price for the model \"{}\". Add a row for it", sanitise(model)));
   }
   if (rival == nullptr) return best->price;
   return refuse(
-      errc::csv_malformed, subject_,
+      errc::price_list_wrong, subject_,
       fmt::format(
           "lines {} ({}) and {} ({}) both fit the model \"{}\". Add a row with its full name",
           best->line, best->model, rival->line, rival->model, sanitise(model)));

@@ -18,15 +18,15 @@ inline constexpr std::size_t price_list_size_max = std::size_t{1} << 20U;
 class PriceList {
  public:
   /// `bytes` are the file in any encoding, and `subject` its name. Errors, with the line and the
-  /// model in their detail: errc::csv_malformed, and those of decode_text.
+  /// model in their detail: errc::price_list_wrong, and those of decode_text.
   [[nodiscard]] static Outcome<PriceList> parse(std::string bytes, std::string subject);
 
   /// An ISO 4217 code.
   [[nodiscard]] const std::string& currency() const { return currency_; }
 
   /// An entry applies if all its words are in the model's name, and "*" applies to every model. The
-  /// entry with the most words is used. Errors: errc::csv_malformed if there is none, or if several
-  /// have different prices.
+  /// entry with the most words is used. Errors: errc::price_list_wrong if there is none, or if
+  /// several have different prices.
   [[nodiscard]] Outcome<double> price_of(std::string_view model) const;
 
  private:

@@ -21,6 +21,7 @@ TEST(PriceList, IsReadAsPeopleSaveIt) {
        {"model,price,currency\nH100,2.40,EUR"s, utf16,
         "\xEF\xBB\xBFPrices for 2027\r\n\r\nCurrency;GPU model;Price;Remark\r\n\r\n"
         "eur;h100;2,40;new\r\n"s,
+        "model;price;currency\nH100;2,40\u00a0€;EUR\n"s, "model,price,currency\nH100,€2.40,EUR\n"s,
         "型号,单价,币种\nNVIDIA H100,2.4 EUR,EUR\n"s}) {
     const Outcome<PriceList> list = PriceList::parse(text, "prices.csv");
     ASSERT_TRUE(list) << text << list.error().detail;
@@ -43,7 +44,8 @@ TEST(PriceList, AnErrorNamesTheEntry) {
   const std::map<std::string, std::string> cases{
       {"H100,2,EUR\nL40S,free,EUR\n", "line 3 (L40S): the price \"free\""},
       {"H100,-2,EUR\n", "line 2 (H100): the price"},
-      {"H100,$2,USD\n", "without a currency sign"},
+      {"H100,$2,EUR\n", "\"$2\" is not an amount from 0 to a billion EUR"},
+      {"H100,\"$1,500\",USD\n", "thousands or decimals"},
       {"H100,\"1,500\",JPY\n", "thousands or decimals"},
       {"H100,2,Euro\n", "line 2 (H100): the currency \"Euro\""},
       {"H100,2,EUR\nL40S,1,USD\n", "line 3 (L40S): the currency is USD"},

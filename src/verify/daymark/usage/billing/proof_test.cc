@@ -98,6 +98,8 @@ TEST_F(StatementProofTest, AnAccountsProofNamesNobodyElse) {
   const Statement statement = statement_of(proof);
   EXPECT_EQ(minutes_of(statement), (Minutes{{"user-of-biology job-of-biology", 60}}));
   EXPECT_EQ(statement.gpus, 1U);
+  EXPECT_TRUE(to_text(statement, Language::english)
+                  .contains("1 of the GPUs that did not report to the end have no job"));
   const Statement whole = statement_of(fleet.proof(day));
   EXPECT_EQ(statement.root, whole.root);
   EXPECT_EQ(statement.fleet, whole.fleet);
@@ -152,6 +154,7 @@ TEST_F(StatementProofTest, CostsAddUpInEveryFormat) {
       statement_of(fleet.proof(day), {{{Column::account}, focus_columns({Column::user})}, &prices});
   EXPECT_EQ(nlohmann::json::parse(to_json(statement, Language::english))["cost"], 8.4);
   EXPECT_TRUE(to_text(statement, Language::english).contains(" 8.40\n"));
+  EXPECT_TRUE(to_text(statement, Language::english).contains(" costs 2.4 EUR.\n"));
   EXPECT_TRUE(to_csv(statement).contains(
       "\r\n2026-03-02,2026-03-02,Test/"
       "Zone,true,allocated,climate,2.5000,0.0000,0.5000,1.5000,0,0,6.00,EUR\r\n"));

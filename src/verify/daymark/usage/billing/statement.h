@@ -1,6 +1,7 @@
 // A usage statement: who used the fleet's GPUs during a period (PROTOCOL §15).
 #pragma once
 
+#include <map>
 #include <optional>
 #include <span>
 #include <string>
@@ -58,6 +59,11 @@ struct Line {
   std::vector<std::string> names;
   Use use;
   double cost = 0;  ///< Only allocated time has one. It is not rounded.
+
+  /// Whether some of its time has no utilisation, so that it may have been idle for longer.
+  [[nodiscard]] bool lacks_utilisation() const {
+    return (use.held - use.activity.known).value * 100 > use.held.value;
+  }
 };
 
 /// The hours of its lines add up to Statement::time.
@@ -105,7 +111,8 @@ struct Statement {
   std::vector<GpuTime> days;  ///< One for each day of the period.
   std::vector<Table> tables;
   std::vector<GpuGap> gaps;
-  std::optional<std::string> currency;  ///< Empty without a price list.
+  std::map<std::string, double> prices;  ///< For one hour of each model that has allocated time.
+  std::optional<std::string> currency;   ///< Empty without a price list.
 
   [[nodiscard]] bool has_ended() const { return scope.until == scope.period.range().end; }
 

@@ -40,8 +40,9 @@ CsvRow statement_row(const Statement& statement, const Table& table, const Line&
   const Use& use = line.use;
   const bool is_known = use.activity.known != Millis{};
   const bool is_metered = line.state != State::unmetered;
+  const bool has_idle = is_known && line.state == State::allocated && !line.lacks_utilisation();
   out.insert(out.end(), {{"gpu_hours", decimal_cell(true, usage::hours_in(use.held))},
-                         {"idle_hours", decimal_cell(is_known, usage::hours_in(use.activity.idle))},
+                         {"idle_hours", decimal_cell(has_idle, usage::hours_in(use.activity.idle))},
                          {"utilisation", decimal_cell(is_known, use.activity.mean())},
                          {"kwh", decimal_cell(is_metered, static_cast<double>(use.joules) / 3.6e6)},
                          {"tera_operations_low", is_metered ? std::to_string(use.ops_low) : ""},

@@ -37,6 +37,7 @@ StatementJson line_json(const Line& line, const Table& table, bool has_prices) {
   out.update({{"gpu_seconds", json_seconds(use.held)},
               {"idle_seconds", or_null(is_known, json_seconds(use.activity.idle))},
               {"utilisation", or_null(is_known, use.activity.mean())},
+              {"utilisation_known_seconds", json_seconds(use.activity.known)},
               {"joules", use.joules},
               {"flop_low", static_cast<double>(use.ops_low) * operations_counted},
               {"flop_high", static_cast<double>(use.ops_high) * operations_counted},

@@ -84,6 +84,7 @@ Outcome<void> StatementTally::add_jobs(std::span<const Use> by_job, std::span<co
     if (use.held == Millis{}) continue;
     if (prices_ != nullptr && !price_) {
       DAYMARK_TRY(price_, prices_->price_of(model_));
+      out_.prices[model_] = *price_;
     }
     add_to_tables(State::allocated, labels[i],
                   {use, usage::hours_in(use.held) * price_.value_or(0)});

@@ -78,7 +78,9 @@ std::vector<std::string> line_cells(const Line& line, const Table& table, Langua
   const Activity& activity = line.use.activity;
   const bool is_known = activity.known != Millis{};
   out.push_back(fmt::format("{:.2f}", hours_in(line.use.held)));
-  out.push_back(is_known && is_job ? fmt::format("{:.2f}", hours_in(activity.idle)) : "");
+  out.push_back(is_known && is_job ? fmt::format("{}{:.2f}", line.lacks_utilisation() ? "≥ " : "",
+                                                 hours_in(activity.idle))
+                                   : "");
   out.push_back(is_known ? fmt::format("{:.0f}%", activity.mean() * 100) : "");
   out.push_back(line.state == State::unmetered ? "" : kilowatt_hours_cell(line.use));
   return out;
@@ -126,6 +128,10 @@ std::vector<std::string> notes_of(const Statement& statement, Language language)
         hours_in(time.free), hours_in(time.unmetered));
   }
   add_gap_notes(statement, language, out);
+  const auto shown =
+      static_cast<std::uint64_t>(std::ranges::count(statement.gaps, true, &GpuGap::is_unfinished));
+  if (statement.has_ended() && statement.fleet.unfinished > shown)
+    add(phrase::others_unfinished, statement.fleet.unfinished - shown);
   if (statement.fleet.outside >= visible_time)
     add(phrase::outside, hours_in(statement.fleet.outside));
   add(phrase::sharing);
@@ -134,6 +140,8 @@ std::vector<std::string> notes_of(const Statement& statement, Language language)
     add(phrase::without_orders, statement.gpus_without_orders);
   if (statement.exported_gpus != 0) add(phrase::exported, statement.exported_gpus);
   if (statement.unsigned_jobs != 0) add(phrase::unsigned_jobs, statement.unsigned_jobs);
+  for (const auto& [model, price] : statement.prices)
+    add(phrase::price, model, price, statement.currency.value_or(""));
   if (statement.currency) add(phrase::prices);
   if (statement.account) add(phrase::exclusive);
   add(phrase::committed, to_hex(statement.root).substr(0, root_digits), statement.log_index.value,
