@@ -19,7 +19,7 @@ metered_gpus() { # OPTION… : of a statement
   fleet usage statement --from "$(date -u -d yesterday +%F)" --to "$(date -u -d tomorrow +%F)" --by gpu --out "$homes/statement" "$@" --json |
     jq '[.lines[] | select(.state == "free" and .gpu_seconds > 60)] | length'
 }
-counts_proof() { host usage export --out "$homes/host.proof" && [ $(($(metered_gpus --include "$homes/host.proof") - $(metered_gpus))) = 2 ]; }
+counts_proof() { host usage report --sign "$homes/host.proof" && [ $(($(metered_gpus --include "$homes/host.proof") - $(metered_gpus))) = 2 ]; }
 
 mix() { # FLEET_PROGRAM HOST_PROGRAM
   fleet_program=$1 host_program=$2 homes=$(mktemp -d -p "$work")

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/encoding.h"
+#include "daymark/base/fold_width.h"
 #include "daymark/base/named_table.h"
 #include "daymark/base/text.h"
 #include "daymark/usage/accounting_errors.h"
@@ -65,7 +66,8 @@ std::optional<double> decimal_in(std::string text) {
 
 Outcome<double> price_in_row(const NamedTable& table, std::string_view currency) {
   constexpr double price_max = 1e9;
-  const std::string_view cell = without_currency_sign(table.cell(price_column), currency);
+  const std::string folded = fold_width(table.cell(price_column));
+  const std::string_view cell = without_currency_sign(folded, currency);
   const std::size_t comma = cell.find_first_not_of("0123456789");
   const bool may_be_thousands = comma >= 1 && comma <= 3 && cell.size() == comma + 4 &&
                                 cell[comma] == ',' && cell.front() != '0';
@@ -83,7 +85,7 @@ Outcome<double> price_in_row(const NamedTable& table, std::string_view currency)
 }
 
 Outcome<std::string> currency_in_row(const NamedTable& table) {
-  std::string out = ascii_upper(table.cell(currency_column));
+  std::string out = ascii_upper(fold_width(table.cell(currency_column)));
   if (out.size() == 3 && std::ranges::all_of(out, [](char c) { return c >= 'A' && c <= 'Z'; }))
     return out;
   return wrong_price_row(table,
@@ -109,7 +111,7 @@ Outcome<PriceList> PriceList::parse(std::string bytes, std::string subject) {
     DAYMARK_TRY(const bool has_row, table.next());
     if (!has_row) break;
     const std::string_view model = table.cell(model_column);
-    Entry entry{sanitise(model), model_words(model), 0, table.line()};
+    Entry entry{sanitise(model), model_words(fold_width(model)), 0, table.line()};
     if (entry.words.empty() && model != "*")
       return wrong_price_row(table, "the row names no model");
     DAYMARK_TRY(const std::string currency, currency_in_row(table));

@@ -22,6 +22,7 @@ TEST(PriceList, IsReadAsPeopleSaveIt) {
         "\xEF\xBB\xBFPrices for 2027\r\n\r\nCurrency;GPU model;Price;Remark\r\n\r\n"
         "eur;h100;2,40;new\r\n"s,
         "model;price;currency\nH100;2,40\u00a0€;EUR\n"s, "model,price,currency\nH100,€2.40,EUR\n"s,
+        "model,price,currency\nＨ１００,２．４０,ＥＵＲ\n"s,
         "型号,单价,币种\nNVIDIA H100,2.4 EUR,EUR\n"s}) {
     const Outcome<PriceList> list = PriceList::parse(text, "prices.csv");
     ASSERT_TRUE(list) << text << list.error().detail;
