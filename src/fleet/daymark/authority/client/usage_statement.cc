@@ -2,6 +2,7 @@
 
 #include <filesystem>
 #include <fstream>
+#include <future>
 
 #include "daymark/authority/errors.h"
 #include "daymark/base/staging_directory.h"
@@ -20,22 +21,62 @@ constexpr std::string_view statement_body_type = "application/cbor";
 constexpr net::HttpLimits statement_limits{.answer_timeout = minutes(10),
                                            .answer_max = billing::proof_item_max};
 
+/// The authority prepares the next page while the writer takes this one.
 Outcome<void> add_summaries(const authority::AuthorityClient& server, ByteView scope,
                             billing::ProofWriter& writer) {
-  for (std::optional<std::uint64_t> after = 0; after;) {
-    DAYMARK_TRY(const std::string page,
-                server.post("/usage/summaries?after=" + std::to_string(*after), scope,
-                            statement_body_type, statement_limits));
+  const authority::AuthorityClient connected = server.keeping_connection();
+  const auto fetch = [&](std::uint64_t after) {
+    return connected.post("/usage/summaries?after=" + std::to_string(after), scope,
+                          statement_body_type, statement_limits);
+  };
+  std::uint64_t after = 0;
+  for (auto next = std::async(std::launch::deferred, fetch, after); next.valid();) {
+    DAYMARK_TRY(const std::string page, next.get());
     DAYMARK_TRY(const billing::SummaryPage parsed,
                 about(billing::parse_summary_page(bytes_of(page)), server.url()));
+    if (parsed.next) {
+      if (*parsed.next <= after) return refuse(errc::authority_list_endless, server.url());
+      next = std::async(std::launch::async, fetch, after = *parsed.next);
+    }
     for (const billing::SummaryPage::Gpu& gpu : parsed.gpus)
       DAYMARK_CHECK(writer.add_gpu(gpu.member, gpu.uploads));
-    if (parsed.next && *parsed.next <= *after)
-      return refuse(errc::authority_list_endless, server.url());
-    after = parsed.next;
   }
   return {};
 }
+
+/// Writes a proof and verifies it, piece by piece.
+class ProofDraft {
+ public:
+  ProofDraft(const std::string& path, const StatementOrder& order)
+      : name_(order.proof_file), file_(path, std::ios::binary), verifier_(order.request) {
+    file_ << billing::proof_magic;
+  }
+
+  Outcome<void> add(const billing::ProofItem& item) {
+    piece_ += text_of(print_item(item));
+    return piece_.size() < billing::proof_piece_size ? Outcome<void>{} : flush();
+  }
+
+  Outcome<billing::ProvenStatement> finish() {
+    DAYMARK_CHECK(flush());
+    file_.close();
+    if (!file_) return refuse(errc::file_not_written, name_);
+    return verifier_.finish();
+  }
+
+ private:
+  Outcome<void> flush() {
+    if (!(file_ << piece_)) return refuse(errc::file_not_written, name_);
+    DAYMARK_CHECK(verifier_.add_bytes(bytes_of(piece_)));
+    piece_.clear();
+    return {};
+  }
+
+  std::string name_;
+  std::ofstream file_;
+  billing::ProofVerifier verifier_;
+  std::string piece_;
+};
 
 struct StatementStart {
   billing::Scope scope;
@@ -67,7 +108,7 @@ Outcome<void> check_account_name(const std::string& account, const std::set<std:
                 "This account has no jobs, but the account " + sanitise(*similar) + " has.");
 }
 
-/// Returns nothing if the authority's summaries have changed since they were fetched.
+/// Returns nothing if the authority's summaries changed meanwhile.
 Outcome<std::optional<WrittenStatement>> try_statement(const authority::AuthorityClient& server,
                                                        const StatementOrder& order,
                                                        crypto::SeriesOpener& opener,
@@ -78,29 +119,23 @@ Outcome<std::optional<WrittenStatement>> try_statement(const authority::Authorit
   const std::vector<Byte> scope = print_scope(start.scope);
   if (scope.size() > billing::scope_size_max)
     return refuse(errc::usage_wrong, "--include", "The proofs have too many GPUs or gaps.");
-  std::ofstream file(draft, std::ios::binary);
-  file << billing::proof_magic;
-  billing::ProofVerifier verifier(order.request);
+  ProofDraft proof(draft, order);
   billing::ProofWriter writer(start.scope, order.account, opener, proofs,
-                              [&](const billing::ProofItem& item) -> Outcome<void> {
-                                if (!(file << text_of(print_item(item))))
-                                  return refuse(errc::file_not_written, order.proof_file);
-                                return verifier.add(item);
-                              });
+                              [&](const billing::ProofItem& item) { return proof.add(item); });
+  auto computed = std::async(std::launch::async, [&] {
+    return server.post("/usage/heads", scope, statement_body_type, statement_limits);
+  });
   DAYMARK_CHECK(writer.begin(start.charters));
   DAYMARK_CHECK(add_summaries(server, scope, writer));
   if (order.account) DAYMARK_CHECK(check_account_name(*order.account, writer.accounts()));
-  DAYMARK_TRY(const std::string entry,
-              server.post("/usage/heads", scope, statement_body_type, statement_limits));
+  DAYMARK_TRY(const std::string entry, computed.get());
   DAYMARK_TRY(const billing::Commitment head,
               about(billing::parse_commitment(bytes_of(entry)), server.url()));
   if (head.root != writer.root()) return std::nullopt;
   DAYMARK_TRY(const std::string log_proof, server.post("/usage/commitments", bytes_of(entry),
                                                        statement_body_type, statement_limits));
   DAYMARK_CHECK(writer.finish(log_proof));
-  file.close();
-  if (!file) return refuse(errc::file_not_written, order.proof_file);
-  DAYMARK_TRY(billing::ProvenStatement proven, verifier.finish());
+  DAYMARK_TRY(billing::ProvenStatement proven, proof.finish());
   return WrittenStatement{std::move(proven), writer.accounts()};
 }
 
@@ -112,10 +147,9 @@ Outcome<WrittenStatement> write_statement(const authority::AuthorityClient& serv
   constexpr int attempts = 3;
   DAYMARK_TRY(const StagingDirectory staging, StagingDirectory::make(order.proof_file));
   const std::string draft = staging.path();
-  const authority::AuthorityClient connected = server.keeping_connection();
   for (int attempt = 0; attempt < attempts; ++attempt) {
     DAYMARK_TRY(std::optional<WrittenStatement> written,
-                try_statement(connected, order, opener, proofs, draft));
+                try_statement(server, order, opener, proofs, draft));
     if (!written) continue;
     std::error_code failed;
     std::filesystem::rename(draft, order.proof_file, failed);

@@ -147,6 +147,21 @@ TEST_F(StatementProofTest, NoChangeOrTruncationGivesAnotherStatement) {
   }
 }
 
+TEST_F(StatementProofTest, ManyGpusAreVerifiedInBatchesAndInOrder) {
+  fleet.world.now = midnight + hours(23);
+  for (std::uint8_t number = 2; number <= 70; ++number) {
+    testing::Recording gpu{order::testing::World::chip(number)};
+    gpu.run(midnight + hours(23), minutes(1), {number % 30 == 0 ? "unlucky" : "physics"});
+    fleet.add(gpu);
+  }
+  fleet.world.now = midnight + days(2);
+  std::string proof = fleet.proof(day);
+  EXPECT_EQ(minutes_of(statement_of(proof))["physics"], 67);
+  for (std::size_t at = 0; (at = proof.find("unlucky", at)) != std::string::npos;)
+    proof[at] = 'U';
+  EXPECT_EQ(verified(proof).error().subject, "node30/gpu0 on 2026-03-02");
+}
+
 TEST_F(StatementProofTest, CostsAddUpInEveryFormat) {
   const PriceList prices =
       PriceList::parse("model,price,currency\n*,2.4,EUR\n", "prices.csv").value();

@@ -2,6 +2,9 @@
 
 #include <istream>
 #include <set>
+#ifndef __wasi__
+#include <thread>
+#endif
 
 #include <fmt/format.h>
 
@@ -66,17 +69,64 @@ Outcome<std::vector<HashedHead>> verify_heads(const ProofGpu& gpu, const Member&
   return out;
 }
 
+/// Calls `work` for each index below `count`, on several processors. The console's WebAssembly
+/// module has no threads.
+void for_each_index(std::size_t count, const std::function<void(std::size_t)>& work) {
+  std::size_t workers = 1;
+  const auto do_part = [&](std::size_t first) {
+    for (std::size_t i = first; i < count; i += workers)
+      work(i);
+  };
+#ifndef __wasi__
+  constexpr std::size_t workers_max = 8;
+  workers = std::clamp<std::size_t>(
+      std::min<std::size_t>(std::thread::hardware_concurrency(), count / 4), 1, workers_max);
+  std::vector<std::jthread> others;
+  while (others.size() + 1 < workers)
+    others.emplace_back(do_part, others.size() + 1);
+#endif
+  do_part(0);
+}
+
+/// What can be verified of a GPU without regard to the others.
+struct VerifiedGpu {
+  Member member;
+  std::vector<HashedHead> heads;
+  std::vector<std::pair<Hours, HashedLabels>> days;  ///< Those that are shown.
+};
+
 }  // namespace
 
 class ProofVerifier::State {
  public:
   explicit State(StatementRequest request) : request_(std::move(request)) {}
 
-  Outcome<void> add(const ProofItem& item) {
-    const bool is_header = std::holds_alternative<ProofHeader>(item);
-    if (is_finished_ || is_header == tally_.has_value())
-      return refuse(errc::usage_proof_form, "the order of the items");
-    return std::visit([this](const auto& content) { return take(content); }, item);
+  /// Signatures and hashes take most of the time, so the GPUs are verified in parallel.
+  Outcome<void> add(std::span<const ProofItem> items) {
+    if (items.empty()) return {};
+    if (!tally_) {
+      const auto* const header = std::get_if<ProofHeader>(&items.front());
+      if (header == nullptr) return refuse(errc::usage_proof_form, "the order of the items");
+      DAYMARK_CHECK(take(*header));
+      items = items.subspan(1);
+    }
+    std::vector<Outcome<VerifiedGpu>> gpus(items.size());
+    for_each_index(items.size(), [&](std::size_t i) {
+      if (const auto* const gpu = std::get_if<ProofGpu>(&items[i]))
+        gpus[i] = verify_gpu(*gpu, head_.gpus() + i + 1);
+    });
+    for (std::size_t i = 0; i < items.size(); ++i) {
+      if (is_finished_ || std::holds_alternative<ProofHeader>(items[i]))
+        return refuse(errc::usage_proof_form, "the order of the items");
+      DAYMARK_TRY(const VerifiedGpu verified, std::move(gpus[i]));
+      if (const auto* const gpu = std::get_if<ProofGpu>(&items[i]))
+        DAYMARK_CHECK(take(*gpu, verified));
+      if (const auto* const hidden = std::get_if<HiddenGpu>(&items[i]))
+        DAYMARK_CHECK(take(*hidden));
+      if (const auto* const trailer = std::get_if<ProofTrailer>(&items[i]))
+        DAYMARK_CHECK(take(*trailer));
+    }
+    return {};
   }
 
   Outcome<Statement> finish() {
@@ -99,9 +149,10 @@ class ProofVerifier::State {
   Result<void> verify_charters(ByteView encoded) {
     DAYMARK_TRY(CharterLine line, parse_charter_line(encoded));
     DAYMARK_TRY(out_.charters.emplace_back(), charters_.add(std::move(line.first)));
+    const auto scratch = std::make_unique<order::ProofScratch>();
     for (const governor::OrderParts& amendment : line.amendments) {
       DAYMARK_TRY(const order::ProvenOrder proven,
-                  order::prove_order(amendment.view(), newest_charter(), *scratch_));
+                  order::prove_order(amendment.view(), newest_charter(), *scratch));
       if (proven.order().kind != order::OrderKind::amend) return fail(errc::order_kind);
       DAYMARK_TRY(const ByteView next,
                   order::named_charter(order::OrderKind::amend, proven.content()));
@@ -116,15 +167,18 @@ class ProofVerifier::State {
     return *charters_.find(out_.charters.back());
   }
 
-  Result<order::ProvenOrder> prove(const governor::OrderParts& parts) {
+  /// The result views `scratch`.
+  Result<order::ProvenOrder> prove(const governor::OrderParts& parts,
+                                   order::ProofScratch& scratch) const {
     DAYMARK_TRY(const order::SignedOrder read, order::parse_signed_order(parts.envelope));
     const order::Charter* const charter = charters_.find(read.order.charter);
     if (charter == nullptr) return fail(errc::order_charter);
-    return order::prove_any(parts.view(), *charter, *scratch_);
+    return order::prove_any(parts.view(), *charter, scratch);
   }
 
-  Result<void> verify_enrolment(const governor::OrderParts& parts, const Member& member) {
-    DAYMARK_TRY(const order::ProvenOrder proven, prove(parts));
+  Result<void> verify_enrolment(const governor::OrderParts& parts, const Member& member) const {
+    const auto scratch = std::make_unique<order::ProofScratch>();
+    DAYMARK_TRY(const order::ProvenOrder proven, prove(parts, *scratch));
     if (proven.order().kind != order::OrderKind::enrol) return fail(errc::order_kind);
     DAYMARK_TRY(const order::EnrolContent content, order::parse_enrol(proven.content()));
     DAYMARK_TRY(const order::ChipLabel label, order::parse_chip_label(content.voucher));
@@ -133,8 +187,9 @@ class ProofVerifier::State {
     return is_same ? ok() : fail(errc::order_content);
   }
 
-  Result<void> verify_departure(const governor::OrderParts& parts, const Member& member) {
-    DAYMARK_TRY(const order::ProvenOrder proven, prove(parts));
+  Result<void> verify_departure(const governor::OrderParts& parts, const Member& member) const {
+    const auto scratch = std::make_unique<order::ProofScratch>();
+    DAYMARK_TRY(const order::ProvenOrder proven, prove(parts, *scratch));
     const order::OrderKind kind = proven.order().kind;
     if (kind != order::OrderKind::release && kind != order::OrderKind::transfer)
       return fail(errc::order_kind);
@@ -147,11 +202,8 @@ class ProofVerifier::State {
   }
 
   /// PROTOCOL §15.1.
-  Outcome<Member> verify_member(ByteView encoded) {
-    DAYMARK_TRY(Member out,
-                about(parse_member(encoded), fmt::format("GPU number {}", head_.gpus() + 1)));
-    if (!seen_.insert(out.key).second)
-      return refuse(errc::usage_proof_form, name_of(out), "It is listed twice.");
+  Outcome<Member> verify_member(ByteView encoded, std::uint64_t number) const {
+    DAYMARK_TRY(Member out, about(parse_member(encoded), fmt::format("GPU number {}", number)));
     if (out.enrolment) {
       DAYMARK_CHECK(
           about(verify_enrolment(*out.enrolment, out), "the enrolment of " + name_of(out)));
@@ -160,7 +212,6 @@ class ProofVerifier::State {
       DAYMARK_CHECK(
           about(verify_departure(*out.departure, out), "the departure of " + name_of(out)));
     }
-    if (!out.enrolment || (out.left != UnixMillis{} && !out.departure)) ++out_.gpus_without_orders;
     return out;
   }
 
@@ -174,22 +225,34 @@ class ProofVerifier::State {
     return std::pair(std::move(hours), std::move(labels));
   }
 
-  Outcome<void> take(const ProofGpu& gpu) {
-    DAYMARK_TRY(const Member member, verify_member(gpu.member));
-    DAYMARK_TRY(const std::vector<HashedHead> heads, verify_heads(gpu, member));
+  Outcome<VerifiedGpu> verify_gpu(const ProofGpu& gpu, std::uint64_t number) const {
+    VerifiedGpu out;
+    DAYMARK_TRY(out.member, verify_member(gpu.member, number));
+    DAYMARK_TRY(out.heads, verify_heads(gpu, out.member));
+    const TimeRange in_fleet = out.member.in_fleet(out_.scope.range());
+    out.days.reserve(out.heads.size());
+    for (std::size_t i = 0; i < out.heads.size(); ++i) {
+      const SummaryHead& head = out.heads[i].head;
+      const bool is_needed = !out_.account && !range_of_day(head.day).within(in_fleet).empty();
+      if (!is_needed && gpu.days[i].labels.empty() && gpu.days[i].hours.empty()) continue;
+      auto day = verify_day(gpu.days[i], head);
+      if (!day) return std::unexpected(Failure(day.error(), name_of(out.member, head.day)));
+      out.days.push_back(*std::move(day));
+    }
+    return out;
+  }
+
+  Outcome<void> take(const ProofGpu& gpu, const VerifiedGpu& verified) {
+    const auto& [member, heads, days] = verified;
+    if (!seen_.insert(member.key).second)
+      return refuse(errc::usage_proof_form, name_of(member), "It is listed twice.");
+    if (!member.enrolment || (member.left != UnixMillis{} && !member.departure))
+      ++out_.gpus_without_orders;
     head_.add(gpu_hash(gpu.member, heads));
     shown_.add(coverage_of(member, heads, out_.scope));
     tally_->begin_gpu(member, heads);
-    for (std::size_t i = 0; i < heads.size(); ++i) {
-      const SummaryHead& head = heads[i].head;
-      const bool is_needed =
-          !out_.account &&
-          !range_of_day(head.day).within(member.in_fleet(out_.scope.range())).empty();
-      if (!is_needed && gpu.days[i].labels.empty() && gpu.days[i].hours.empty()) continue;
-      const auto day = verify_day(gpu.days[i], head);
-      if (!day) return std::unexpected(Failure(day.error(), name_of(member, head.day)));
-      DAYMARK_CHECK(tally_->add_day(day->first, day->second.labels));
-    }
+    for (const auto& [hours, labels] : days)
+      DAYMARK_CHECK(tally_->add_day(hours, labels.labels));
     return take_excerpts(gpu.excerpts, member, time_after_summaries(member, heads, out_.scope));
   }
 
@@ -247,7 +310,6 @@ class ProofVerifier::State {
   Statement out_;
   std::optional<StatementTally> tally_;  ///< It exists once the header has been read.
   bundle::Charters charters_;
-  std::unique_ptr<order::ProofScratch> scratch_ = std::make_unique<order::ProofScratch>();
   std::set<crypto::PublicKey> seen_;
   std::set<JobId> unsigned_jobs_;
   LedgerHead head_;
@@ -260,18 +322,20 @@ ProofVerifier::ProofVerifier(StatementRequest request)
 
 ProofVerifier::~ProofVerifier() = default;
 
-Outcome<void> ProofVerifier::add(const ProofItem& item) {
-  return state_->add(item);
-}
-
 Outcome<void> ProofVerifier::add_bytes(ByteView piece) {
+  constexpr std::size_t batch_max = 64;
   pending_.insert(pending_.end(), piece.begin(), piece.end());
   ByteView rest = pending_;
-  for (;; ++items_) {
+  std::vector<ProofItem> batch;
+  for (bool has_more = true; has_more;) {
     const Result<std::optional<ProofItem>> item = take_item(rest);
+    const std::optional<ProofItem> next = item.value_or(std::nullopt);
+    has_more = next.has_value();
+    if (next) batch.push_back(*next);
+    if (has_more && batch.size() < batch_max) continue;
+    items_ += batch.size();
+    DAYMARK_CHECK(state_->add(std::exchange(batch, {})));
     if (!item) return std::unexpected(Failure(item.error(), fmt::format("item {}", items_ + 1)));
-    if (!*item) break;
-    DAYMARK_CHECK(add(**item));
   }
   pending_.erase(pending_.begin(), pending_.end() - std::ssize(rest));
   return {};
@@ -285,7 +349,10 @@ Outcome<ProvenStatement> ProofVerifier::finish() {
 
 Outcome<ProvenStatement> verify_proof_items(std::istream& input, StatementRequest request) {
   ProofVerifier verifier(std::move(request));
-  for (std::string piece(std::size_t{1} << 16U, '\0'); input;) {
+  // The pieces grow, because most proofs are small.
+  for (std::string piece; input;) {
+    piece.resize(
+        std::clamp<std::size_t>(2 * piece.size(), std::size_t{1} << 16U, proof_piece_size));
     input.read(piece.data(), std::ssize(piece));
     if (input.bad()) return refuse(errc::file_not_read, "the proof");
     DAYMARK_CHECK(

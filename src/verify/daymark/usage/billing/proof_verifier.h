@@ -24,6 +24,9 @@ class ProvenStatement {
   Statement statement_;
 };
 
+/// Pieces of this size have enough GPUs to keep several processors busy.
+inline constexpr std::size_t proof_piece_size = std::size_t{4} << 20U;
+
 /// The subject of each error names the part of the proof, such as "node1/gpu0 on 2027-03-02". The
 /// errors of PriceList::price_of are passed on as they are. Not thread-safe.
 class ProofVerifier {
@@ -35,11 +38,8 @@ class ProofVerifier {
   ProofVerifier& operator=(ProofVerifier&&) = delete;
   ~ProofVerifier();
 
-  /// Takes the items in the order of the file. Nothing may follow an error.
-  [[nodiscard]] Outcome<void> add(const ProofItem& item);
-
-  /// Takes the next bytes after `proof_magic`, in pieces of any size. Errors: also those of
-  /// take_item.
+  /// Takes the next bytes after `proof_magic`, in pieces of any size. Nothing may follow an error.
+  /// Errors: also those of take_item.
   [[nodiscard]] Outcome<void> add_bytes(ByteView piece);
 
   [[nodiscard]] Outcome<ProvenStatement> finish();
