@@ -131,9 +131,10 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   Outcome<client::WrittenStatement> written =
       client::write_statement(server, order, opener, proofs);
   if (!written && written.error().error.code == errc::seal_not_opened) {
-    if (!opener.has_keys())
+    if (!opener.has_keys()) {
       return refuse(errc::usage_wrong, "--usage-key",
                     usage_phrase::statement_needs_key.format(language));
+    }
     return refuse(errc::seal_not_opened, written.error().subject,
                   usage_phrase::statement_other_key.format(language));
   }

@@ -86,9 +86,10 @@ Result<std::vector<Byte>> HostProofs::excerpt(const Export& source, const TimeRa
 std::vector<std::string> HostProofs::unused() const {
   std::vector<std::string> out;
   for (const auto& [chip, sources] : sources_) {
-    for (const Source& one : sources)
+    for (const Source& one : sources) {
       if (!one.is_used)
         out.push_back(files_[one.file].name + ": " + sanitise(one.proven.chip.name));
+    }
   }
   std::ranges::sort(out);
   return out;

@@ -115,17 +115,8 @@ class ProofVerifier::State {
       if (const auto* const gpu = std::get_if<ProofGpu>(&items[i]))
         gpus[i] = verify_gpu(*gpu, head_.gpus() + i + 1);
     });
-    for (std::size_t i = 0; i < items.size(); ++i) {
-      if (is_finished_ || std::holds_alternative<ProofHeader>(items[i]))
-        return refuse(errc::usage_proof_form, "the order of the items");
-      DAYMARK_TRY(const VerifiedGpu verified, std::move(gpus[i]));
-      if (const auto* const gpu = std::get_if<ProofGpu>(&items[i]))
-        DAYMARK_CHECK(take(*gpu, verified));
-      if (const auto* const hidden = std::get_if<HiddenGpu>(&items[i]))
-        DAYMARK_CHECK(take(*hidden));
-      if (const auto* const trailer = std::get_if<ProofTrailer>(&items[i]))
-        DAYMARK_CHECK(take(*trailer));
-    }
+    for (std::size_t i = 0; i < items.size(); ++i)
+      DAYMARK_CHECK(take_in_order(items[i], gpus[i]));
     return {};
   }
 
@@ -136,6 +127,16 @@ class ProofVerifier::State {
   }
 
  private:
+  /// `verified` is the result of verify_gpu() if the item is a GPU.
+  Outcome<void> take_in_order(const ProofItem& item, const Outcome<VerifiedGpu>& verified) {
+    if (is_finished_ || std::holds_alternative<ProofHeader>(item))
+      return refuse(errc::usage_proof_form, "the order of the items");
+    if (!verified) return std::unexpected(verified.error());
+    if (const auto* const gpu = std::get_if<ProofGpu>(&item)) return take(*gpu, *verified);
+    if (const auto* const hidden = std::get_if<HiddenGpu>(&item)) return take(*hidden);
+    return take(std::get<ProofTrailer>(item));
+  }
+
   Outcome<void> take(const ProofHeader& header) {
     DAYMARK_TRY(out_.scope, about(parse_scope(header.scope), "the period"));
     DAYMARK_CHECK(about(verify_charters(header.charters), "the fleet's charters"));
