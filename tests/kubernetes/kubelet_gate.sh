@@ -50,6 +50,8 @@ check_billing() { # WHAT
     check "$1, pod $name is billed for five minutes of one GPU, and not for $billed s" test "$billed" -gt 200 -a "$billed" -lt 420
   done
 }
+is_labelled() { advance_clock 0s && grep -q "\"workload\":\"$1-node\"" "$DAYMARK_HOME/usage.labels"; } # NAME
+for name in one two; do within 50 "the gate tells the meter the name of pod $name" is_labelled $name; done
 check_billing "with a permit"
 
 declare -A gpu_of=([/dev/nvidia2]=gpu0 [/dev/nvidia0]=gpu1 [/dev/nvidia1]=gpu2)

@@ -162,8 +162,19 @@ class EnforcementLoop {
   /// Usage records contain only a job's ID, so the node service needs the label that explains it.
   void label(const std::string& job, const std::string& chip) {
     if (std::exchange(labelled_[job], true)) return;
-    queue_label(chip,
-                node::with_pod(directory_.label_of(job), pod_of_job(job, options_.places.pods)));
+    const std::string pod = pod_of_job(job, options_.places.pods);
+    queue_label(chip, node::with_pod(directory_.label_of(job), pod));
+    if (pod.empty() && job.starts_with("pod:")) unnamed_pods_[job] = chip;
+  }
+
+  /// A pod can get its permit before the kubelet has created the directory that has its name.
+  void label_unnamed_pods() {
+    std::erase_if(unnamed_pods_, [&](const auto& entry) {
+      const auto& [job, chip] = entry;
+      const std::string pod = pod_of_job(job, options_.places.pods);
+      if (!pod.empty()) queue_label(chip, node::with_pod(directory_.label_of(job), pod));
+      return !pod.empty() || !labelled_.contains(job);
+    });
   }
 
   void queue_label(const std::string& chip, usage::JobLabel label) {
@@ -177,6 +188,7 @@ class EnforcementLoop {
     if (!is_last && now < next_housekeeping_) return;
     next_housekeeping_ = now + housekeeping_interval;
     collect_attempts(is_last);
+    label_unnamed_pods();
     for (auto& [chip, labels] : labels_) {
       if (labels.empty()) continue;
       const Outcome<bool> left = directory_.leave(chip, labels);
@@ -259,6 +271,7 @@ class EnforcementLoop {
   PermitManager manager_;
   std::map<std::string, std::vector<usage::JobLabel>> labels_;  ///< Queued, by GPU.
   std::map<std::string, bool> labelled_;                        ///< By job name.
+  std::map<std::string, std::string> unnamed_pods_;             ///< A GPU of each, by job name.
   std::set<std::string> reported_invalid_;                      ///< Job names.
   std::string saved_text_;
   std::map<std::string, std::string> last_failures_;  ///< By task.
