@@ -28,6 +28,13 @@ Outcome<billing::Scope> scope_in(Authority& authority, const RouteCall& call) {
 using TakeGpu =
     std::function<bool(ByteView member, const billing::Member& gpu, const StoredDays& days)>;
 
+/// A departure after a period must not change the head of that period.
+void forget_later_departure(billing::Member& gpu, const usage::TimeRange& range) {
+  if (gpu.left < range.end) return;
+  gpu.left = {};
+  gpu.departure.reset();
+}
+
 /// Walks the GPUs that were in the fleet during `range`, from the slot `after`. Returns the slot at
 /// which to continue, or nothing at the end.
 Outcome<std::optional<std::uint64_t>> each_member(Authority& authority, DocumentKind kind,
@@ -41,9 +48,7 @@ Outcome<std::optional<std::uint64_t>> each_member(Authority& authority, Document
     DAYMARK_TRY(std::vector<billing::Member> gpus, members.of(chips, true));
     for (billing::Member& gpu : gpus) {
       ++after;
-      // A later departure must not change the head of this period.
-      if (gpu.left >= range.end)
-        gpu = {gpu.key, gpu.name, gpu.model, gpu.joined, {}, gpu.enrolment};
+      forget_later_departure(gpu, range);
       if (gpu.in_fleet(range).empty()) continue;
       DAYMARK_TRY(const StoredDays days, stored_days(authority.records(), kind, gpu, range));
       if (!take(print_member(gpu), gpu, days)) return after;

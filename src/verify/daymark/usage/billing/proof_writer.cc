@@ -4,6 +4,14 @@ namespace daymark::billing {
 
 namespace {
 
+Share hidden_share(const Share& share, std::span<const Digest> labels) {
+  return {share.time, 0, {share.use.held}, share_hash(share, labels)};
+}
+
+Hour hidden_hour(const Hour& hour, std::span<const Digest> labels) {
+  return {{}, hour_hash(hour, labels)};
+}
+
 /// Hides every share that is not the account's within `range`, and returns the labels that remain.
 std::vector<Label> hide_others(Hours& hours, const HashedLabels& all, const std::string& account,
                                const TimeRange& range) {
@@ -19,10 +27,10 @@ std::vector<Label> hide_others(Hours& hours, const HashedLabels& all, const std:
     return numbers[job] = static_cast<std::uint32_t>(out.size());
   };
   for (Hour& hour : hours) {
-    if (std::ranges::none_of(hour.shares, is_own)) hour = {{}, hour_hash(hour, all.hashes)};
+    if (std::ranges::none_of(hour.shares, is_own)) hour = hidden_hour(hour, all.hashes);
     for (Share& share : hour.shares) {
       share = is_own(share) ? Share{share.time, new_number(share.job), share.use}
-                            : Share{share.time, 0, {share.use.held}, share_hash(share, all.hashes)};
+                            : hidden_share(share, all.hashes);
     }
   }
   return out;

@@ -57,6 +57,30 @@ StatementJson fleet_json(const Statement& statement) {
           {"outside_seconds", json_seconds(fleet.outside)}};
 }
 
+StatementJson scope_json(const Scope& scope) {
+  const Period& period = scope.period;
+  return {{"first_day", period.date_of(0)},
+          {"last_day", period.date_of(period.days() - 1)},
+          {"time_zone", period.zone},
+          {"start", to_rfc3339(period.range().start)},
+          {"end", to_rfc3339(period.range().end)},
+          {"until", to_rfc3339(scope.until)}};
+}
+
+StatementJson commitment_json(const Statement& statement) {
+  return {{"head", to_hex(statement.root)},
+          {"index", statement.log_index.value},
+          {"logged_at", to_rfc3339(statement.logged_at)}};
+}
+
+StatementJson gap_json(const GpuGap& gap) {
+  const std::string until = to_rfc3339(gap.reported_until.value_or(UnixMillis{}));
+  return {{"gpu", gap.gpu},
+          {"unmetered_seconds", json_seconds(gap.unmetered)},
+          {"unfinished", gap.is_unfinished},
+          {"reported_until", or_null(gap.reported_until.has_value(), until)}};
+}
+
 }  // namespace
 
 std::string to_json(const Statement& statement, Language language) {
@@ -65,19 +89,10 @@ std::string to_json(const Statement& statement, Language language) {
   StatementJson out{
       {"summary", summary_of(statement, language)},
       {"complete", statement.is_complete()},
-      {"period",
-       {{"first_day", period.date_of(0)},
-        {"last_day", period.date_of(period.days() - 1)},
-        {"time_zone", period.zone},
-        {"start", to_rfc3339(period.range().start)},
-        {"end", to_rfc3339(period.range().end)},
-        {"until", to_rfc3339(statement.scope.until)}}},
+      {"period", scope_json(statement.scope)},
       {"account", or_null(statement.account.has_value(), statement.account.value_or(""))},
       {"fleet", fleet_json(statement)},
-      {"log",
-       {{"head", to_hex(statement.root)},
-        {"index", statement.log_index.value},
-        {"logged_at", to_rfc3339(statement.logged_at)}}},
+      {"log", commitment_json(statement)},
       {"gpus", statement.gpus},
       {"simulated_gpus", statement.simulated_gpus},
       {"time", gpu_time_json(statement.time)},
@@ -94,14 +109,8 @@ std::string to_json(const Statement& statement, Language language) {
     out["days"].push_back({{"date", period.date_of(day)}});
     out["days"].back().update(gpu_time_json(statement.days[day]));
   }
-  for (const GpuGap& gap : statement.gaps) {
-    out["gaps"].push_back(
-        {{"gpu", gap.gpu},
-         {"unmetered_seconds", json_seconds(gap.unmetered)},
-         {"unfinished", gap.is_unfinished},
-         {"reported_until", or_null(gap.reported_until.has_value(),
-                                    to_rfc3339(gap.reported_until.value_or(UnixMillis{})))}});
-  }
+  for (const GpuGap& gap : statement.gaps)
+    out["gaps"].push_back(gap_json(gap));
   return out.dump(2, ' ', false, StatementJson::error_handler_t::replace);
 }
 
