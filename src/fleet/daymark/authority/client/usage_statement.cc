@@ -44,7 +44,7 @@ Outcome<void> add_summaries(const authority::AuthorityClient& server, ByteView s
   return {};
 }
 
-/// Writes a proof and verifies it, piece by piece.
+/// Writes a proof and verifies it. Each piece is verified while the next one is put together.
 class ProofDraft {
  public:
   ProofDraft(const std::string& path, const StatementOrder& order)
@@ -59,6 +59,7 @@ class ProofDraft {
 
   Outcome<billing::ProvenStatement> finish() {
     DAYMARK_CHECK(flush());
+    DAYMARK_CHECK(verified_.get());
     file_.close();
     if (!file_) return refuse(errc::file_not_written, name_);
     return verifier_.finish();
@@ -67,8 +68,11 @@ class ProofDraft {
  private:
   Outcome<void> flush() {
     if (!(file_ << piece_)) return refuse(errc::file_not_written, name_);
-    DAYMARK_CHECK(verifier_.add_bytes(bytes_of(piece_)));
+    if (verified_.valid()) DAYMARK_CHECK(verified_.get());
+    previous_piece_.swap(piece_);
     piece_.clear();
+    verified_ = std::async(std::launch::async,
+                           [this] { return verifier_.add_bytes(bytes_of(previous_piece_)); });
     return {};
   }
 
@@ -76,6 +80,8 @@ class ProofDraft {
   std::ofstream file_;
   billing::ProofVerifier verifier_;
   std::string piece_;
+  std::string previous_piece_;
+  std::future<Outcome<void>> verified_;  ///< It is last, because its thread uses the others.
 };
 
 struct StatementStart {

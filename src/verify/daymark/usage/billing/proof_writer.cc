@@ -57,8 +57,14 @@ Result<ProofWriter::ShownDay> ProofWriter::show(const Upload& upload, const Time
   constexpr std::size_t accounts_max = 1000;
   const Day day = upload.head.head.day;
   if (range_of_day(day).within(in_fleet).empty()) return ShownDay{};
+  if (!account_) {
+    // The labels are passed on as they were encrypted, and the verifier checks them.
+    ShownDay whole{print_labels({}), {upload.hours.begin(), upload.hours.end()}};
+    if (upload.labels.empty()) return whole;
+    DAYMARK_TRY(whole.labels, opener_.open(upload.sealed_key, upload.sealed_labels));
+    return whole;
+  }
   DAYMARK_TRY(std::vector<Label> labels, open_labels(upload, opener_));
-  if (!account_) return ShownDay{print_labels(labels), {upload.hours.begin(), upload.hours.end()}};
   for (const Label& label : labels)
     if (accounts_.size() < accounts_max && !label.account.empty()) accounts_.insert(label.account);
   if (std::ranges::count(labels, *account_, &Label::account) == 0) return ShownDay{};
