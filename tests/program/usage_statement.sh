@@ -97,6 +97,7 @@ json 3 '.time.unmetered_seconds > 3500' usage statement --month "$year-07" --usa
 succeeds daymark usage export --out host.proof
 july=(usage statement --month "$year-07" --usage-key billing.key --include host.proof)
 json 3 ".time.unmetered_seconds < 300 and $(hours '.account == "biology"' 0.95)" "${july[@]}"
+check "the operator still learns that collection is off" grep -q "turned off" err
 json 3 .account "${july[@]}" --account biology --out july
 check "an account's part of it names nobody else" bash -c '! grep -qa "climate\|user2" july.proof'
 customer 3 ".result == \"verified\" and $(hours true 0.95)" july.proof --trust "$fingerprint"

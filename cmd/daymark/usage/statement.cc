@@ -56,10 +56,13 @@ Outcome<billing::HostProofs> read_host_proofs(const std::vector<std::string>& fi
   return out;
 }
 
-Outcome<void> check_collecting(const authority::AuthorityClient& server, const Session& session) {
+/// A fleet that has never collected summaries can still write a statement from hosts' proofs.
+Outcome<void> check_collecting(const authority::AuthorityClient& server, bool has_proofs,
+                               const Session& session) {
   DAYMARK_TRY(const std::string stored, server.get("/usage/collection"));
   const Result<billing::Collection> collection = billing::parse_collection(bytes_of(stored));
   if (!collection) {
+    if (has_proofs) return {};
     return refuse(errc::usage_wrong, server.url(),
                   usage_phrase::statement_not_collected.format(session.language()));
   }
@@ -126,7 +129,7 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   order.proof_file = name + ".proof";
   DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
   DAYMARK_TRY(billing::HostProofs proofs, read_host_proofs(options.included));
-  if (options.included.empty()) DAYMARK_CHECK(check_collecting(server, session));
+  DAYMARK_CHECK(check_collecting(server, !options.included.empty(), session));
   DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys));
   Outcome<client::WrittenStatement> written =
       client::write_statement(server, order, opener, proofs);
