@@ -1,6 +1,7 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/hex.h"
 #include "daymark/usage/billing/billing_testing.h"
 
 namespace daymark::billing {
@@ -74,6 +75,17 @@ TEST_F(StatementProofTest, ADeadHostStaysInTheStatementAfterItsRetirement) {
   EXPECT_FALSE(statement.is_complete());
   EXPECT_EQ(statement.gaps.at(1).reported_until, midnight + hours(21));
   EXPECT_EQ(statement_of(fleet.proof({day.first + 1, day.first + 1})).fleet.gpus, 1U);
+}
+
+TEST_F(StatementProofTest, GpusWithTheSameNameHaveTheirOwnLines) {
+  testing::CollectedFleet::Gpu& second = add_dying_gpu();
+  second.member.name = fleet.gpus[0].member.name = "node/gpu0";
+  const std::string id = to_hex(second.chip.id.view()).substr(0, 8);
+  const Statement statement = statement_of(fleet.proof(day, "physics"), {{{Column::gpu}}});
+  EXPECT_EQ(minutes_of(statement), (Minutes{{"node/gpu0", 60}}));
+  Minutes lines = minutes_of(statement_of(fleet.proof(day), {{{Column::gpu}}}));
+  EXPECT_EQ(lines["node/gpu0"], 210);
+  EXPECT_EQ(lines["node/gpu0 (" + id + ")"], 60);
 }
 
 TEST_F(StatementProofTest, ADayThatTheAuthorityLacksMakesItIncomplete) {

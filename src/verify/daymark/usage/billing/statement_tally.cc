@@ -1,5 +1,6 @@
 #include <cmath>
 
+#include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/usage/billing/statement_tally_internal.h"
 
@@ -24,6 +25,9 @@ StatementTally::StatementTally(const StatementRequest& request, Statement& out)
 
 void StatementTally::begin_gpu(const Member& member, std::span<const HashedHead> days) {
   gpu_ = name_of(member);
+  // A replacement has the name of the GPU before it, and two hosts can have the same name.
+  if (!gpu_names_.insert(gpu_).second)
+    gpu_ += " (" + to_hex(crypto::chip_id(member.key).view()).substr(0, 8) + ")";
   model_ = sanitise(member.model);
   price_.reset();
   in_fleet_ = member.in_fleet(out_.scope.range());

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 
 #include "daymark/usage/billing/statement.h"
 
@@ -41,6 +42,7 @@ class StatementTally {
   const PriceList* prices_;
   Statement& out_;
   std::vector<std::map<Key, Sum>> sums_;  ///< One for each table.
+  std::set<std::string> gpu_names_;
   std::string gpu_;
   std::string model_;
   std::optional<double> price_;
