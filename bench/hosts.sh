@@ -141,7 +141,7 @@ outage() {
   offset=$((25 * 3600 * 1000)) program=(daymark --clock-file "$work/clock")
   write_clock
   load request range attest round
-  sleep $((idle_seconds / 4)) # until the hosts' pauses have reached their limit
+  sleep $((idle_seconds < 110 ? idle_seconds / 4 : 27)) # until the hosts' pauses have reached their limit
   spawn signer "${program[@]}" signer run --key "$work/keys/authority.key" --rules "$work/rules.json" "${access[@]}"
   start=$EPOCHREALTIME
   serve --issue "$work/terms.json"
