@@ -13,7 +13,7 @@ declare -A program=([present]=$(command -v daymark) [release]=$3)
 work=$(mktemp -d)
 export DAYMARK_FAKE_NVML=$work/gpus
 run() { DAYMARK_HOME=$work/$1 "${program[$1]}" "${@:2}"; } # VERSION ARGUMENT…
-trap 'for version in present release; do run $version down >/dev/null 2>&1 || true; done; rm -rf "$work"' EXIT
+trap '{ run present down || true; run release down || true; } >/dev/null 2>&1; rm -rf "$work"' EXIT
 for i in 0 1 2 3 4 5 6 7; do
   printf '%s\n' gpu "name NVIDIA H100 80GB HBM3" "uuid GPU-5fd4c1a$i-8b2e-4c7d-9a31-6e0f2b7d4c58" "serial 165292300470$i" \
     "pci 00000000:$((i + 1))B:00.0" "watts 600" "busy 97" "tensor 50" "clock 1700" "pids $((4000 + i))"
