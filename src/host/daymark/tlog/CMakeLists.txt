@@ -4,7 +4,7 @@ if(DAYMARK_SANITIZE STREQUAL "thread")
 endif()
 daymark_library(tlog
   SOURCES frontier.cc journal.cc log_bench.cc log_copy.cc log_disk.cc log_store.cc mirror_store.cc monitor.cc note_writer.cc
-    tiled_store.cc tiles.cc tree.cc witness.cc witness_store.cc
+    partial_tiles.cc tiled_store.cc tiles.cc tree.cc witness.cc witness_store.cc
   TESTS frontier_test.cc journal_test.cc log_bench_test.cc log_copy_test.cc log_faults_test.cc log_store_test.cc
     tiles_test.cc witness_faults_test.cc
     witness_test.cc

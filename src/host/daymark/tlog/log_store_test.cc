@@ -121,6 +121,18 @@ TEST_F(LogStoreTest, OlderCheckpointsStayServed) {
     EXPECT_TRUE(read_served(disk, text)) << text;
 }
 
+TEST_F(LogStoreTest, KeepsOnlyAFewPartialTiles) {
+  for (int i = 0; i < 200; ++i) {
+    grow(1);
+    sign();
+  }
+  const auto partial = std::ranges::count_if(
+      platter_->files, [](const auto& file) { return file.first.contains(".p/"); });
+  EXPECT_LE(partial, 8);
+  reopen();
+  EXPECT_EQ(text_of(*log_->entry({199})), "entry 199");
+}
+
 TEST_F(LogStoreTest, ProvesInclusionAndConsistency) {
   grow(20);
   const std::string older = sign();

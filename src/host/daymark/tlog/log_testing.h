@@ -13,6 +13,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/tlog/log_disk.h"
 #include "daymark/tlog/monitor.h"
+#include "daymark/tlog/partial_tiles.h"
 #include "daymark/tlog/tiles.h"
 #include "daymark/tlog/tree.h"
 
@@ -105,14 +106,10 @@ class MemoryDisk final : public LogDisk {
   std::shared_ptr<Platter> platter_;
 };
 
-/// The content of a tile as a reader fetches it: the full one where the partial one is gone.
-inline std::optional<std::vector<Byte>> fetch(LogDisk& disk, TileId tile) {
-  auto content = disk.read(tile_path(tile));
-  if (content) return *content;
-  tile.width = tile_width;
-  content = disk.read(tile_path(tile));
-  if (content) return *content;
-  return std::nullopt;
+/// The content of a tile as a server returns it, which cuts a superseded one from a wider one.
+inline std::optional<std::vector<Byte>> fetch(LogDisk& disk, const TileId& tile) {
+  Outcome<std::vector<Byte>> content = read_tile(disk, tile);
+  return content ? std::optional(*std::move(content)) : std::nullopt;
 }
 
 /// Whether the first `tile.width` hashes that are served are the tree's.
@@ -127,7 +124,7 @@ inline bool is_served_right(LogDisk& disk, const TileId& tile, const Tree& tree)
   return true;
 }
 
-/// The entries of a checkpoint's tree, fetched as a reader of static files does, and checked
+/// The entries of a checkpoint's tree, fetched tile by tile, and checked
 /// against its root and against the tiles; nothing where something is missing or wrong.
 inline std::optional<std::vector<std::vector<Byte>>> read_served(LogDisk& disk,
                                                                  std::string_view checkpoint) {

@@ -4,6 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/tlog/errors.h"
+#include "daymark/tlog/partial_tiles.h"
 
 namespace daymark::tlog {
 
@@ -12,12 +13,6 @@ namespace {
 const std::string signed_name = "head.signed";
 const std::string seen_name = "head.seen";
 const std::string published_name = "checkpoint";
-
-/// "tile/0/000.p" for any width of a tile.
-std::string partials_of(TileId tile) {
-  tile.width = tile_width;
-  return tile_path(tile) + ".p";
-}
 
 std::vector<ByteView> views_of(std::span<const std::vector<Byte>> entries) {
   return {entries.begin(), entries.end()};
@@ -86,6 +81,7 @@ Outcome<void> TiledStore::settle(std::string_view checkpoint) {
   settled_ = head.size;
   settled_text_ = checkpoint;
   heads_.push_back(settled_);
+  remove_superseded_since(heads_.size() > 2 ? heads_[heads_.size() - 3] : folded_);
   // A failure costs space and no more: the journal holds everything, and the next head tries again.
   if (replayed_bytes_ + journal_.bytes() >= fold_bytes_) static_cast<void>(fold());
   return {};
@@ -129,10 +125,9 @@ Outcome<std::vector<Byte>> TiledStore::entry(LeafIndex index) const {
 }
 
 Outcome<std::vector<Byte>> TiledStore::resource(const std::string& path) const {
-  if (path != published_name) {
-    DAYMARK_CHECK(about(parse_tile_path(path), path));
-  }
-  return disk_->read(path);
+  if (path == published_name) return disk_->read(path);
+  DAYMARK_TRY(const TileId tile, about(parse_tile_path(path), path));
+  return read_tile(*disk_, tile);
 }
 
 Outcome<TreeHead> TiledStore::head_of(std::string_view checkpoint) const {
@@ -158,6 +153,10 @@ Outcome<void> TiledStore::load(Missing missing) {
   DAYMARK_CHECK(check_stored_head(published_name));
   DAYMARK_CHECK(check_stored_head(seen_name));
   DAYMARK_CHECK(write_all_tiles());
+  remove_superseded_since(folded_);
+  // A crash may have left a torn partial tile that is wider than the head.
+  for (const TileId& tile : new_tiles({0}, settled_))
+    if (tile.width != tile_width) remove_superseded(*disk_, tile, kept_sizes());
   // What a killed process left may be whole and not durable.
   return disk_->sync();
 }
@@ -293,12 +292,28 @@ Outcome<void> TiledStore::write_tiles(TreeSize older, TreeSize newer) {
   return {};
 }
 
-/// The tiles of every head that the journal holds: those that are only partial may be published.
+/// The sizes whose partial tiles stay on disk, in ascending order. Opening needs those of
+/// `folded_`. The others are for readers of a static file server, who may have fetched the previous
+/// head.
+std::vector<TreeSize> TiledStore::kept_sizes() const {
+  std::vector<TreeSize> out{folded_, std::min(published_, settled_), settled_};
+  if (heads_.size() > 1) out.push_back(heads_[heads_.size() - 2]);
+  std::ranges::sort(out);
+  return out;
+}
+
+void TiledStore::remove_superseded_since(TreeSize older) {
+  const std::vector<TreeSize> kept = kept_sizes();
+  for (const TileId& tile : new_tiles(older, settled_))
+    remove_superseded(*disk_, tile, kept);
+}
+
+/// Writes the tiles that the journal holds.
 Outcome<void> TiledStore::write_all_tiles() {
   TreeSize before = folded_;
-  for (const TreeSize size : heads_) {
+  for (const TreeSize size : kept_sizes()) {
     DAYMARK_CHECK(write_tiles(before, size));
-    before = size;
+    before = std::max(before, size);
   }
   return {};
 }

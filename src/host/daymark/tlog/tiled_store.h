@@ -11,7 +11,7 @@
 // leaves it to the system when they reach the disk, and adds the head to the journal: from then on
 // it counts as signed. Once the journal is large, the disk is synced, the head goes to head.signed,
 // and the journal is removed. A crash at any point leaves a folder that opens with every entry
-// whose append returned, and `open` writes again the tiles of each head that the journal holds.
+// whose append returned, and `open` writes again the tiles that the journal holds.
 #pragma once
 
 #include <memory>
@@ -108,6 +108,8 @@ class TiledStore {
   [[nodiscard]] Outcome<void> write_tiles(TreeSize older, TreeSize newer);
   [[nodiscard]] Outcome<void> write_all_tiles();
   [[nodiscard]] Outcome<void> fold();
+  [[nodiscard]] std::vector<TreeSize> kept_sizes() const;
+  void remove_superseded_since(TreeSize older);
   void remove_partials(TreeSize before);
   void drop_full_bundles();
 
@@ -121,7 +123,7 @@ class TiledStore {
   TreeSize folded_;  ///< of the head in head.signed
   TreeSize published_;
   std::string settled_text_;
-  /// Sizes of the heads that the journal holds: what was published at one of them needs its tiles.
+  /// Sizes of the heads that the journal holds.
   std::vector<TreeSize> heads_;
   /// Entries from `tail_start_` on: those that are in no full durable bundle.
   std::vector<std::vector<Byte>> tail_;

@@ -1,10 +1,11 @@
+#include "daymark/tlog/partial_tiles.h"
+
 #include <algorithm>
 #include <map>
 #include <optional>
 
 #include "daymark/authority/postgres/partial_tiles_internal.h"
 #include "daymark/base/errors.h"
-#include "daymark/tlog/tiles.h"
 
 namespace daymark::authority::postgres {
 
@@ -20,18 +21,6 @@ std::string widest_of(const std::string& name) {
   return name.substr(0, name.rfind('/'));
 }
 
-/// How many bytes at the front of `widest` are the tile; none where it is not that wide.
-std::optional<std::size_t> size_within(const tlog::TileId& tile, ByteView widest) {
-  if (!tile.entries) {
-    const std::size_t size = tile.width * sizeof(Digest);
-    return size <= widest.size() ? std::optional(size) : std::nullopt;
-  }
-  const Result<std::vector<ByteView>> entries = tlog::parse_entries(widest);
-  if (!entries || entries->size() < tile.width) return std::nullopt;
-  const ByteView last = (*entries)[tile.width - 1];
-  return static_cast<std::size_t>(last.data() - widest.data()) + last.size();
-}
-
 bool begins_with(ByteView whole, ByteView front) {
   return whole.size() >= front.size() && std::ranges::equal(whole.first(front.size()), front);
 }
@@ -43,11 +32,17 @@ class GrowingTiles final : public tlog::LogDisk {
   Outcome<std::vector<Byte>> read(const std::string& name) override {
     const std::optional<tlog::TileId> tile = partial_tile(name);
     if (!tile) return disk_->read(name);
-    DAYMARK_TRY(std::vector<Byte> out, disk_->read(widest_of(name)));
-    const std::optional<std::size_t> size = size_within(*tile, out);
-    if (!size) return refuse(errc::file_not_opened, name);
-    out.resize(*size);
-    return out;
+    tlog::TileId full = *tile;
+    full.width = tlog::tile_width;
+    for (const std::string& wider : {widest_of(name), tlog::tile_path(full)}) {
+      Outcome<std::vector<Byte>> out = disk_->read(wider);
+      if (!out && out.error().error.code != errc::file_not_opened) return out;
+      const std::optional<std::size_t> size = out ? tlog::size_within(*tile, *out) : std::nullopt;
+      if (!size) continue;
+      out->resize(*size);
+      return out;
+    }
+    return refuse(errc::file_not_opened, name);
   }
 
   Outcome<void> write(const std::string& name, ByteView content) override {
@@ -73,6 +68,7 @@ class GrowingTiles final : public tlog::LogDisk {
   }
 
   Outcome<std::vector<std::string>> list(const std::string& folder) override {
+    if (folder.ends_with(".p")) return std::vector<std::string>();
     return disk_->list(folder);
   }
 
