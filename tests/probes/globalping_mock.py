@@ -190,7 +190,7 @@ class Globalping:
         chosen = []
         for place in turns:
             if free := [probe for probe in self.probes
-                        if probe not in chosen and is_in(probe, place)]:
+                        if probe not in chosen and is_in(probe, place) and not probe.lacks_ip_version]:
                 chosen.append(random.choice(free))
         return chosen[:limit]
 

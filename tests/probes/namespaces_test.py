@@ -140,6 +140,14 @@ class Namespaces(unittest.TestCase):
             self.assertEqual((found["level"], found["faults"]), ("L1", 0))
             self.assertEqual((len(found["landmarks"]), found["left_out"]), (3, []))
 
+    def test_globalping_takes_the_next_probe_after_an_unavailable_one(self):
+        near = [{"id": 10 + i, "city": f"Near {i}", "country": "SG", "lat": 1.3 + i / 100, "lon": 103.85, "lacks_ip_version": True} for i in range(4)]
+        pathlib.Path("mixed.json").write_text(json.dumps(near + json.loads(pathlib.Path("probes.json").read_text())))
+        self.children.append(start("", HERE / "mocks.py", "--probes", "mixed.json", "--port", 8001, "--port-file", "mixed-port"))
+        wait_for("mixed-port")
+        daymark("locate", "probe", "--network", "globalping", "--out", "mixed", *self.aim("honest"), "--probes", "3", "--api", "http://127.0.0.1:8001/v1")
+        self.assertEqual(len(self.verdict("honest", "mixed")["landmarks"]), 3)
+
     def test_a_relay_only_adds_delay(self):
         for network in NETWORKS:
             for _ in attempts():

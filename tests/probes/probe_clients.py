@@ -36,6 +36,7 @@ class Probe:
     offline: bool = False
     silent: bool = False
     anchor: bool = False
+    lacks_ip_version: bool = False  # It is listed, but has no address of the target's IP version.
 
 
 class Refusal(Exception):

@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "daymark/base/units.h"
+
 namespace daymark::net {
 
 struct HttpHeader {
@@ -28,6 +30,8 @@ struct HttpResponse {
   std::string content_type = "text/plain; charset=utf-8";
   std::string body;
   std::vector<HttpHeader> headers;  ///< beside Content-Type and Content-Length
+  /// Set by the client: when the server's certificate expires, or 0 without TLS.
+  UnixMillis certificate_end = {};
 };
 
 /// The first header of this name (letter case ignored), or empty.

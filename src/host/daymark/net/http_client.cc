@@ -146,7 +146,7 @@ Outcome<void> open_stream(ClientStream& stream, const Call& call) {
   error = stream.handshake();
   if (error == beast::error::timeout) return refuse(errc::net_timeout, call.url, error.message());
   if (error == asio::error::operation_aborted) return refuse(errc::net_closed, call.url);
-  if (error) return refuse(internal::handshake_error(ssl), call.url, error.message());
+  if (error) return std::unexpected(internal::handshake_failure(ssl, call.url, error.message()));
   return about(internal::check_pin(ssl, call.access.trust), call.url);
 }
 
@@ -207,6 +207,8 @@ Outcome<HttpResponse> exchange_messages(ClientStream& stream, Call& call) {
   HttpResponse out = plain_response(parser.get());
   if (call.is_forwarded() && is_from_proxy(out))
     return proxy_failure(out.status, *call.proxy, call.url);
+  if (const SSL* const ssl = stream.transport().ssl())
+    out.certificate_end = internal::end_of(::SSL_get0_peer_certificate(ssl));
   return out;
 }
 

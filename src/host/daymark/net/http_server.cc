@@ -124,9 +124,12 @@ std::string HttpServer::url() const {
 void HttpServer::run() {
   internal::ServerState& shared = core_->shared;
   if (shared.options.threads > 1) shared.pool.emplace(shared.options.threads);
+  if (core_->tls && shared.options.handshake_threads > 0)
+    shared.handshakes.emplace(shared.options.handshake_threads);
   asio::post(shared.io, [this] { core_->accept(); });
   shared.io.run();
   shared.pool.reset();
+  shared.handshakes.reset();
 }
 
 void HttpServer::stop() {

@@ -54,6 +54,8 @@ struct HttpServerOptions {
   /// While unanswered requests hold this many bytes together, requests above 32 KiB get 503.
   std::size_t buffered_max = 256UL << 20;
   std::size_t queued_max = 1024;  ///< Requests that may wait for the pool. Further ones get 503.
+  /// Threads for TLS handshakes. With 0 they run on the thread of run(), like all other I/O.
+  unsigned handshake_threads = 0;
 };
 
 /// TLS 1.3 where it has an identity, else plain HTTP: for loopback and for what is public anyway.

@@ -46,6 +46,7 @@ class Session : public std::enable_shared_from_this<Session> {
   void start(SSL_CTX* tls) {
     place_ = list_->insert(list_->end(), shared_from_this());
     if (tls != nullptr && !transport_.start_tls(tls, Transport::Side::server)) return close();
+    if (server_.handshakes) handshake_ = Handshake::due;
     await_request();
   }
 
@@ -62,8 +63,8 @@ class Session : public std::enable_shared_from_this<Session> {
     phase_ = Phase::closed;
     hurry_.request_stop();
     deadline_.cancel();
-    ErrorCode ignored;
-    ignored = socket_.close(ignored);
+    // A worker may still be using the descriptor, whose number must not be reused meanwhile.
+    if (handshake_ != Handshake::running) close_socket();
     // The caller may still use the session, so the event loop drops the last reference.
     asio::post(server_.io, [last = std::move(*place_)] {});
     list_->erase(place_);
@@ -76,6 +77,30 @@ class Session : public std::enable_shared_from_this<Session> {
  private:
   enum class Phase { reading, handling, deferred, writing, draining, closed };
   enum class Next { request, body, end };
+  /// While it is `running`, only the worker may use the transport.
+  enum class Handshake { done, due, running };
+
+  void close_socket() {
+    ErrorCode ignored;
+    ignored = socket_.close(ignored);
+  }
+
+  void continue_handshake() {
+    if (std::exchange(handshake_, Handshake::running) == Handshake::running) return;
+    asio::post(*server_.handshakes,
+               [self = shared_from_this(), work = asio::make_work_guard(server_.io)]() mutable {
+                 const Progress step = self->transport_.handshake();
+                 asio::post(work.get_executor(),
+                            [self = std::move(self), step] { self->after_handshake_step(step); });
+               });
+  }
+
+  void after_handshake_step(const Progress& step) {
+    handshake_ = step.wait == Progress::Wait::none ? Handshake::done : Handshake::due;
+    if (phase_ == Phase::closed) return close_socket();
+    if (step.error) return close();
+    handshake_ == Handshake::done ? read() : resume_when(step.wait);
+  }
 
   void enter(Phase phase, Sessions& list) {
     phase_ = phase;
@@ -137,6 +162,7 @@ class Session : public std::enable_shared_from_this<Session> {
   }
 
   void read() {
+    if (handshake_ != Handshake::done) return continue_handshake();
     const Progress got = transport_.read(server_.scratch);
     if (got.error) return close();
     if (got.wait != Progress::Wait::none) return resume_when(got.wait);
@@ -305,6 +331,7 @@ class Session : public std::enable_shared_from_this<Session> {
   asio::steady_timer deadline_;
   std::string peer_;
   Phase phase_ = Phase::reading;
+  Handshake handshake_ = Handshake::done;
   std::chrono::steady_clock::time_point since_;
   Sessions* list_ = &server_.waiting;
   Sessions::iterator place_;

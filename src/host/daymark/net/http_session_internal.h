@@ -1,4 +1,4 @@
-// The open connections of an HTTP server. One thread does all their I/O.
+// The open connections of an HTTP server. One thread does all their I/O, except for TLS handshakes.
 #pragma once
 
 #include <array>
@@ -53,6 +53,7 @@ struct ServerState {
   bool is_stopping = false;
   std::array<char, 16384> scratch{};
   std::optional<boost::asio::thread_pool> pool;
+  std::optional<boost::asio::thread_pool> handshakes;
 };
 
 }  // namespace daymark::net::internal

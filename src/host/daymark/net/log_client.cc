@@ -4,6 +4,7 @@
 
 #include "daymark/net/errors.h"
 #include "daymark/net/gzip_internal.h"
+#include "daymark/net/retry.h"
 #include "daymark/net/url.h"
 #include "daymark/tlog/tiles.h"
 
@@ -24,6 +25,11 @@ struct Bundle {
   unsigned width = 0;
 };
 
+Outcome<HttpResponse> get_log_file(const std::string& url, const HttpAccess& access,
+                                   const HttpLimits& limits) {
+  return send_with_retries("GET", [&] { return http_get(url, access, limits); });
+}
+
 /// A log may compress what it serves without being asked (C2SP tlog-tiles).
 Outcome<std::string> file_in(HttpResponse response, const std::string& url,
                              const HttpLimits& limits) {
@@ -41,11 +47,11 @@ Outcome<Bundle> fetch_bundle(const LogPeer& log, std::uint64_t index, TreeSize s
   tlog::TileId tile{true, 0, index,
                     static_cast<unsigned>(std::min<std::uint64_t>(left, tlog::tile_width))};
   std::string url = join_url(log.url, tlog::tile_path(tile));
-  DAYMARK_TRY(HttpResponse response, http_get(url, access, limits));
+  DAYMARK_TRY(HttpResponse response, get_log_file(url, access, limits));
   if (response.status == 404 && tile.width < tlog::tile_width) {
     tile.width = tlog::tile_width;
     url = join_url(log.url, tlog::tile_path(tile));
-    DAYMARK_TRY(response, http_get(url, access, limits));
+    DAYMARK_TRY(response, get_log_file(url, access, limits));
   }
   DAYMARK_TRY(std::string content, file_in(std::move(response), url, limits));
   return Bundle{std::move(url), std::move(content), tile.width};
@@ -54,8 +60,13 @@ Outcome<Bundle> fetch_bundle(const LogPeer& log, std::uint64_t index, TreeSize s
 }  // namespace
 
 Outcome<std::string> fetch_checkpoint(const std::string& log_url, const HttpLimits& limits) {
+  return fetch_checkpoint(log_url, limits, {});
+}
+
+Outcome<std::string> fetch_checkpoint(const std::string& log_url, const HttpLimits& limits,
+                                      const TlsTrust& trust) {
   const std::string url = join_url(log_url, "checkpoint");
-  DAYMARK_TRY(HttpResponse response, http_get(url, limits));
+  DAYMARK_TRY(HttpResponse response, get_log_file(url, {{}, trust}, limits));
   return file_in(std::move(response), url, limits);
 }
 

@@ -25,6 +25,11 @@ inline constexpr std::size_t fetch_max = 32UL << 20;
 [[nodiscard]] Outcome<std::string> fetch_checkpoint(const std::string& log_url,
                                                     const HttpLimits& limits = {});
 
+/// The same from a server that `trust` verifies.
+[[nodiscard]] Outcome<std::string> fetch_checkpoint(const std::string& log_url,
+                                                    const HttpLimits& limits,
+                                                    const TlsTrust& trust);
+
 /// The entries of `range` out of a tree of `range.to` leaves. Where a partial bundle is gone the
 /// full one is tried (C2SP tlog-tiles, Partial Tiles). The limits hold for each bundle; `trust` is
 /// for https. Errors (subject: the URL of the bundle): those of http_get and body_of,

@@ -1,5 +1,6 @@
 #include "daymark/net/tls.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 #include <memory>
@@ -10,6 +11,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/tls_internal.h"
@@ -103,7 +105,22 @@ bool is_address(const std::string& host) {
   return !error;
 }
 
+std::vector<std::string_view> split_pins(std::string_view pins) {
+  std::vector<std::string_view> out;
+  while (!pins.empty()) {
+    const std::size_t end = std::min(pins.find(','), pins.size());
+    out.push_back(trim(pins.substr(0, end)));
+    pins.remove_prefix(std::min(end + 1, pins.size()));
+  }
+  return out;
+}
+
 }  // namespace
+
+bool has_pin(std::string_view pins, std::string_view pin) {
+  return std::ranges::any_of(split_pins(pins),
+                             [&](std::string_view one) { return equals_ignore_case(one, pin); });
+}
 
 Outcome<Digest> certificate_pin(const std::string& pem) {
   const TlsOwned<X509> certificate = read_certificate(pem);
@@ -148,9 +165,9 @@ std::string system_ca_bundle(const std::string& root) {
 }
 
 Outcome<ssl::context> client_context(const TlsTrust& trust) {
-  const bool pin_wrong = !trust.pin.empty() && !from_hex_fixed<32>(trust.pin);
-  if (pin_wrong) return refuse(errc::net_tls_trust, trust.pin);
-  if (!trust.pin.empty() && trust.ca_file.empty()) return context_without_roots();
+  for (const std::string_view pin : split_pins(trust.pin))
+    if (!from_hex_fixed<32>(pin)) return refuse(errc::net_tls_trust, trust.pin);
+  if (trust.is_pinned() && trust.ca_file.empty()) return context_without_roots();
   ssl::context context = new_client_context();
   TlsErrorCode error;
   if (!trust.ca_file.empty()) {
@@ -169,7 +186,7 @@ boost::system::error_code expect_peer(SSL* ssl, const TlsTrust& trust, const std
   const auto failed = boost::asio::error::make_error_code(boost::asio::error::invalid_argument);
   const bool named = !is_address(host);
   if (named && !name_host(ssl, host)) return failed;
-  const bool key_alone = trust.ca_file.empty() && !trust.pin.empty();
+  const bool key_alone = trust.ca_file.empty() && trust.is_pinned();
   ::SSL_set_verify(ssl, SSL_VERIFY_PEER, key_alone ? accept_uncertified : nullptr);
   if (key_alone) return {};
   X509_VERIFY_PARAM* const wanted = ::SSL_get0_param(ssl);
@@ -186,17 +203,25 @@ void accept_tls12(SSL* ssl) {
 }
 
 Result<void> check_pin(SSL* ssl, const TlsTrust& trust) {
-  if (trust.pin.empty()) return {};
-  const TlsOwned<X509> certificate(::SSL_get1_peer_certificate(ssl));
-  const std::optional<Digest> pin = key_pin(certificate.get());
-  const Result<Digest> wanted = from_hex_fixed<32>(trust.pin);
-  const bool same = pin && wanted && *pin == *wanted;
-  return same ? Result<void>{} : fail(errc::net_tls_pin);
+  if (!trust.is_pinned()) return {};
+  const std::optional<Digest> pin = key_pin(::SSL_get0_peer_certificate(ssl));
+  if (!pin) return fail(errc::net_tls_pin);
+  const std::string text = to_hex(*pin);
+  const bool is_accepted = trust.accepts_pin ? trust.accepts_pin(text) : has_pin(trust.pin, text);
+  return is_accepted ? Result<void>{} : fail(errc::net_tls_pin);
 }
 
-Errc handshake_error(SSL* ssl) {
-  return ::SSL_get_verify_result(ssl) == X509_V_OK ? errc::net_tls_handshake
-                                                   : errc::net_tls_certificate;
+Failure handshake_failure(SSL* ssl, const std::string& url, const std::string& reason) {
+  const long verified = ::SSL_get_verify_result(ssl);
+  if (verified == X509_V_OK) return {errc::net_tls_handshake, url, reason};
+  return {errc::net_tls_certificate, url, ::X509_verify_cert_error_string(verified)};
+}
+
+UnixMillis end_of(const X509* certificate) {
+  std::tm end{};
+  if (certificate == nullptr || ::ASN1_TIME_to_tm(::X509_get0_notAfter(certificate), &end) != 1)
+    return {};
+  return {::timegm(&end) * 1000};
 }
 
 }  // namespace internal

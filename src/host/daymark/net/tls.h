@@ -1,7 +1,9 @@
 // TLS 1.3 for servers and clients, as plain values; OpenSSL stays behind them.
 #pragma once
 
+#include <functional>
 #include <string>
+#include <string_view>
 
 #include "daymark/base/bytes.h"
 #include "daymark/base/failure.h"
@@ -20,9 +22,18 @@ struct TlsIdentity {
 /// system's certificate authorities decide. A certificate outside its time is never taken.
 struct TlsTrust {
   std::string ca_file;  ///< PEM: certificate authorities; the name or address must be certified
-  std::string pin;      ///< SHA-256 of the server's public key, 64 hexadecimal digits; without a
-                        ///< CA file the key alone counts, whoever certified it
+  /// SHA-256 of the server's public key in 64 hexadecimal digits, or several separated by commas.
+  /// Without a CA file the key alone counts, whoever certified it.
+  std::string pin;
+  /// If this is set, it judges the server's pin in place of `pin`. It is called after the handshake
+  /// and before anything is sent, from any thread.
+  std::function<bool(const std::string& pin)> accepts_pin = {};
+
+  [[nodiscard]] bool is_pinned() const { return !pin.empty() || accepts_pin != nullptr; }
 };
+
+/// Whether a list as in TlsTrust::pin contains this pin. Letter case is ignored.
+[[nodiscard]] bool has_pin(std::string_view pins, std::string_view pin);
 
 /// The pin of a certificate in PEM: SHA-256 of its SubjectPublicKeyInfo (RFC 5280 §4.1.2.7).
 /// Errors: errc::net_tls_identity where it is no certificate.

@@ -3,6 +3,7 @@
 
 #include <boost/asio/ssl.hpp>
 
+#include "daymark/base/units.h"
 #include "daymark/net/tls.h"
 
 namespace daymark::net::internal {
@@ -31,8 +32,12 @@ void accept_tls12(SSL* ssl);
 /// another key than the pinned one.
 [[nodiscard]] Result<void> check_pin(SSL* ssl, const TlsTrust& trust);
 
-/// Why the handshake failed: errc::net_tls_certificate where the peer's certificate is not
-/// accepted, else errc::net_tls_handshake.
-[[nodiscard]] Errc handshake_error(SSL* ssl);
+/// Why the handshake failed: errc::net_tls_certificate with OpenSSL's reason if the peer's
+/// certificate was not accepted, and otherwise errc::net_tls_handshake with `reason`.
+[[nodiscard]] Failure handshake_failure(SSL* ssl, const std::string& url,
+                                        const std::string& reason);
+
+/// When the certificate expires, or 0 if it is null.
+[[nodiscard]] UnixMillis end_of(const X509* certificate);
 
 }  // namespace daymark::net::internal

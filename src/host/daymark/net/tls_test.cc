@@ -93,6 +93,8 @@ TEST_F(TlsTest, AGoodServerIsReachedByAuthorityByPinAndByBoth) {
   EXPECT_EQ(get(server.url("/"), authority), "200");
   EXPECT_EQ(get(server.url("/"), {"", pin_of(good)}), "200");
   EXPECT_EQ(get(server.url("/"), {identity.certificate_file, pin_of(good)}), "200");
+  EXPECT_EQ(get(server.url("/"), {"", pin_of(other) + "," + pin_of(good)}), "200");
+  EXPECT_EQ(get(server.url("/"), {"", pin_of(other) + "," + pin_of(other)}), "net_tls_pin");
   const std::string local = "https://localhost:" + std::to_string(server.port()) + "/";
   EXPECT_EQ(get(local, authority), "200");
   const HttpAccess access{.bearer = "secret", .trust = authority};

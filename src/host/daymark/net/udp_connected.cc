@@ -8,6 +8,7 @@
 
 #include "daymark/base/time.h"
 #include "daymark/net/errors.h"
+#include "daymark/net/resolver.h"
 #include "daymark/net/udp_internal.h"
 
 namespace daymark::net {
@@ -24,7 +25,7 @@ bool concerns_earlier_packet() {
 
 Outcome<ConnectedUdp> ConnectedUdp::open(const std::string& peer) {
   ConnectedUdp out;
-  DAYMARK_TRY(out.peer_, about(parse_endpoint(peer), peer));
+  DAYMARK_TRY(out.peer_, resolve_endpoint(peer));
   const int family = out.peer_.ipv6 ? AF_INET6 : AF_INET;
   out.socket_.reset(::socket(family, SOCK_DGRAM | SOCK_CLOEXEC, 0));
   internal::Address address = internal::kernel_address(out.peer_);

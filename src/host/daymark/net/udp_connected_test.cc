@@ -96,7 +96,8 @@ TEST(ConnectedUdp, OutlivesAPeerThatIsGone) {
 }
 
 TEST(ConnectedUdp, RefusesWhatIsNoAddress) {
-  EXPECT_EQ(ConnectedUdp::open("beacon.example:1").error().error.code, errc::net_address_malformed);
+  EXPECT_TRUE(ConnectedUdp::open("localhost:9"));
+  EXPECT_EQ(ConnectedUdp::open("beacon.example").error().error.code, errc::net_address_malformed);
   EXPECT_EQ(ConnectedUdp::open("127.0.0.1").error().error.code, errc::net_address_malformed);
   EXPECT_EQ(ConnectedUdp::open("255.255.255.255:9").error().error.code, errc::net_unreachable);
 }

@@ -30,8 +30,9 @@ bool is_size(const HttpResponse& response) {
 
 /// The status and, where the witness says why, the first line of it.
 std::string words_of(const HttpResponse& response) {
-  const std::string line =
-      response.body.substr(0, std::min<std::size_t>(response.body.find('\n'), 100));
+  // A proxy sends a web page, whose first line says nothing.
+  const std::size_t size_max = response.content_type.starts_with("text/html") ? 0 : 100;
+  const std::string line = response.body.substr(0, std::min(response.body.find('\n'), size_max));
   return fmt::format("status {}{}{}", response.status, line.empty() ? "" : ": ", line);
 }
 
@@ -55,6 +56,7 @@ Outcome<std::string> request_cosignature(const WitnessPeer& witness,
     DAYMARK_TRY(answer, ask(url, request, checkpoint.head, told, limits));
   }
   if (answer.status != 200) {
+    if (request.on_refusal) request.on_refusal(answer);
     return refuse(errc::net_witness_refused, url, words_of(answer));
   }
   return about(tlog::accept_cosignatures(request.checkpoint, answer.body, key), url);

@@ -28,6 +28,8 @@ struct CosignatureRequest {
   std::string_view checkpoint;  ///< signed by the log
   TreeSize known_size;  ///< what the witness is thought to have cosigned last; 0 where unknown
   ConsistencySource consistency;
+  /// Optional. It is called with a response that refuses the request.
+  std::function<void(const HttpResponse&)> on_refusal = {};
 };
 
 /// The checkpoint with the witness's verified cosignatures appended. A wrong `known_size` costs one

@@ -1,7 +1,6 @@
 #include "daymark/probes/api_client.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -11,30 +10,18 @@
 #include "daymark/locate/errors.h"
 #include "daymark/locate/probes/results.h"
 #include "daymark/net/errors.h"
+#include "daymark/net/retry.h"
 
 namespace daymark::probes {
 
 namespace {
 
-constexpr int attempts_max = 5;
-constexpr Millis retry_wait_max = minutes(1);
-
-/// The wait that a 429 asks for. Globalping names the end of its hourly limit in X-RateLimit-Reset.
-std::optional<Millis> requested_wait(const net::HttpResponse& response) {
-  for (const char* const name : {"Retry-After", "X-RateLimit-Reset"}) {
-    const std::string_view text = net::header_of(response.headers, name);
-    std::uint32_t count = 0;
-    if (response.status == 429 &&
-        std::from_chars(text.begin(), text.end(), count).ec == std::errc())
-      return seconds(count);
-  }
-  return std::nullopt;
-}
-
-bool is_worth_repeating(std::string_view method, const Outcome<net::HttpResponse>& response) {
-  if (response) return response->status == 429 || (method == "GET" && response->status >= 500);
-  const Errc code = response.error().error.code;
-  return method == "GET" && (code == errc::net_timeout || code == errc::net_closed);
+/// Globalping names the end of its hourly limit in a header of its own.
+Outcome<net::HttpResponse> with_standard_wait(Outcome<net::HttpResponse> response) {
+  if (!response || response->status != 429) return response;
+  const std::string reset(net::header_of(response->headers, "X-RateLimit-Reset"));
+  if (!reset.empty()) response->headers.push_back({"Retry-After", reset});
+  return response;
 }
 
 /// Both services explain an error in an object named "error". Anything else is quoted as it is.
@@ -73,18 +60,15 @@ Outcome<void> ApiClient::pause(Millis span) const {
 Outcome<JsonDocument> ApiClient::send(std::string_view method, const std::string& path,
                                       std::string_view body) const {
   const std::string url = access_.url + path;
-  for (int attempt = 1;; ++attempt) {
-    const Outcome<net::HttpResponse> response =
+  const auto send_once = [&] {
+    return with_standard_wait(
         net::http_send(method, url, {body, "application/json"}, http_,
-                       {.connect_timeout = seconds(15), .answer_max = results_size_max});
-    if (response && response->status / 100 == 2)
-      return JsonDocument::parse(response->body, {url, errc::probe_service});
-    const Millis backoff = seconds(1 << (attempt - 1));
-    const Millis wait = response ? requested_wait(*response).value_or(backoff) : backoff;
-    if (attempt == attempts_max || wait > retry_wait_max || !is_worth_repeating(method, response))
-      return std::unexpected(response ? failure_of(*response, url) : response.error());
-    DAYMARK_CHECK(pause(wait));
-  }
+                       {.connect_timeout = seconds(15), .answer_max = results_size_max}));
+  };
+  DAYMARK_TRY(const net::HttpResponse response,
+              net::send_with_retries(method, send_once, {5, minutes(1), access_.pause}));
+  if (response.status / 100 != 2) return std::unexpected(failure_of(response, url));
+  return JsonDocument::parse(response.body, {url, errc::probe_service});
 }
 
 Failure ApiClient::failure_of(const net::HttpResponse& response, const std::string& url) const {
@@ -93,7 +77,8 @@ Failure ApiClient::failure_of(const net::HttpResponse& response, const std::stri
   std::string detail = fmt::format("HTTP status {}: {}", response.status,
                                    sanitise(utf8_prefix(trim(explanation, " .\r\n"), 500)));
   if (response.status == 401 || response.status == 403) detail += ". Check the API key";
-  if (const auto wait = requested_wait(response)) detail += ". Try again in " + to_words(*wait);
+  if (const auto wait = net::retry_after(response, SystemClock().now()))
+    detail += ". Try again in " + to_words(*wait);
   return {errc::probe_service, url, detail};
 }
 

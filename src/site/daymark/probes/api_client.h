@@ -15,8 +15,7 @@ class ApiClient {
   /// `scheme` precedes the key in the Authorization header, and must outlive the client.
   ApiClient(NetworkAccess access, std::string_view scheme);
 
-  /// `path` is relative to the base URL. A GET is repeated after status 429, a server error or a
-  /// lost connection. A POST is repeated only after 429, because it may have been carried out.
+  /// `path` is relative to the base URL. Requests are repeated as net/retry.h describes.
   [[nodiscard]] Outcome<JsonDocument> get(const std::string& path) const;
   [[nodiscard]] Outcome<JsonDocument> post(const std::string& path,
                                            const nlohmann::json& body) const;

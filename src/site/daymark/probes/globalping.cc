@@ -1,4 +1,6 @@
 // The client of the Globalping API, version 1.
+#include <algorithm>
+#include <deque>
 #include <set>
 
 #include <fmt/format.h>
@@ -33,6 +35,13 @@ nlohmann::json globalping_request(const MeasurementPlan& plan, const nlohmann::j
             {"request", {{"method", "GET"}, {"path", path}}}}}};
 }
 
+constexpr std::size_t spares_per_probe = 4;
+
+/// The public list does not say which probes lack the responder's IP version. Status 422 does.
+bool is_unavailable(const Outcome<std::string>& created) {
+  return !created && created.error().detail.starts_with("HTTP status 422");
+}
+
 class Globalping final : public ProbeNetwork {
  public:
   explicit Globalping(NetworkAccess access) : api_(std::move(access), "Bearer") {}
@@ -55,23 +64,33 @@ class Globalping final : public ProbeNetwork {
     nlohmann::json out = nlohmann::json::array();
     for (const std::size_t i : choose_probes(places, plan.around, plan.probes))
       out.push_back(globalping_request(plan, locations[i].value(), random));
+    const auto ranked = choose_probes(places, plan.around, places.size());
+    const auto chosen = choose_probes(places, plan.around, plan.probes);
+    spares_.clear();
+    for (const std::size_t i : ranked) {
+      if (spares_.size() < spares_per_probe * plan.probes && std::ranges::count(chosen, i) == 0)
+        spares_.push_back(globalping_request(plan, locations[i].value(), random));
+    }
     return out;
   }
 
   /// A probe may have disconnected, or the hourly limit may be reached halfway. The measurements
   /// that were created are still worth fetching.
   Outcome<std::vector<std::string>> submit(const nlohmann::json& request) override {
-    constexpr std::size_t failures_max = 3;
+    constexpr std::size_t errors_max = 3;
+    std::size_t errors = 0;
     std::vector<std::string> ids;
     std::vector<Failure> failures;
     for (const nlohmann::json& body : request) {
-      const Outcome<std::string> id = create(body);
+      Outcome<std::string> id = create(body);
+      for (; is_unavailable(id) && !spares_.empty(); spares_.pop_front())
+        id = create(spares_.front());
       if (id) {
         ids.push_back(*id);
-      } else {
-        failures.push_back(id.error());
+        continue;
       }
-      if (failures.size() == failures_max) break;
+      failures.push_back(id.error());
+      if (!is_unavailable(id) && ++errors == errors_max) break;
     }
     if (failures.empty()) return ids;
     if (ids.empty()) return std::unexpected(failures.front());
@@ -113,6 +132,7 @@ class Globalping final : public ProbeNetwork {
   }
 
   ApiClient api_;
+  std::deque<nlohmann::json> spares_;  ///< Requests for the next best probes.
 };
 
 }  // namespace

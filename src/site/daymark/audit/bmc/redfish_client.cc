@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
 #include <fmt/format.h>
 
@@ -10,6 +9,7 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"
 #include "daymark/net/errors.h"
+#include "daymark/net/retry.h"
 
 namespace daymark::bmc {
 
@@ -229,15 +229,14 @@ Outcome<net::HttpResponse> RedfishClient::send(std::string_view method, const st
   for (int redirects = 0;;) {
     Outcome<net::HttpResponse> out = send_once(method, path, body);
     // The BMC may have closed an idle connection just as the request left.
-    if (!out && out.error().error.code == errc::net_closed && method != "POST")
-      out = send_once(method, path, body);
+    if (!out && net::is_worth_repeating(method, out)) out = send_once(method, path, body);
     if (!out) return out;
     const unsigned status = out->status;
     const bool is_redirect =
         status == 307 || status == 308 || (status / 100 == 3 && method == "GET");
     if (is_redirect && redirects++ < redirects_max) {
       DAYMARK_TRY(path, path_of_link(net::header_of(out->headers, "Location")));
-    } else if (status == 503 || status == 429) {
+    } else if (status == 503 || net::is_worth_repeating(method, out)) {
       sleep_until(retry_time(*out));
       if (environment_.clock.tick() >= deadline_) return out;
     } else {
@@ -248,12 +247,9 @@ Outcome<net::HttpResponse> RedfishClient::send(std::string_view method, const st
 
 /// Follows Retry-After, but keeps half of the remaining time for the requests that follow.
 TickMillis RedfishClient::retry_time(const net::HttpResponse& response) const {
-  const std::string header(net::header_of(response.headers, "Retry-After"));
-  std::uint16_t wait_s = 1;  // This stays if the header is missing or is a date.
-  std::ignore = std::from_chars(header.data(), header.data() + header.size(), wait_s);
+  const Millis wait = net::retry_after(response, environment_.clock.now()).value_or(seconds(1));
   const TickMillis now = environment_.clock.tick();
-  return now + std::max(poll_interval_min,
-                        std::min(seconds(wait_s), Millis{(deadline_ - now).value / 2}));
+  return now + std::max(poll_interval_min, std::min(wait, Millis{(deadline_ - now).value / 2}));
 }
 
 void RedfishClient::sleep_until(TickMillis time) const {

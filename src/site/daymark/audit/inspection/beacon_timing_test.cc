@@ -68,7 +68,7 @@ TEST(BeaconTiming, NamesEachBeaconThatDidNotMeasure) {
   stocktake::ListeningBeacon moved = listening(beacon);
   moved.place.latitude += 1;
   stocktake::ListeningBeacon nowhere = listening(beacon);
-  nowhere.address = "beacon.example:1";
+  nowhere.address = "beacon.example";
   const auto silent = net::UdpSocket::bind({});
   ASSERT_TRUE(silent);
   stocktake::ListeningBeacon quiet = listening(beacon);
