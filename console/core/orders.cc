@@ -3,6 +3,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/order/appeal.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/describe.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
@@ -27,6 +28,7 @@ Outcome<Json> append_charter(Session& session, ByteView encoded) {
               {"encoded", to_hex(encoded)},
               {"name", charter.name},
               {"trial", charter.trial},
+              {"meteringOnly", order::is_metering_only(charter)},
               {"notice", charter.bounds.notice.value},
               {"suspensionLongest", charter.bounds.suspension_longest.value}};
 }

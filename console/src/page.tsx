@@ -150,11 +150,12 @@ function CharterLine() {
     now,
   } = useSnapshot();
   if (law.charters.length === 0) return null;
-  const { name, hash, trial } = law.inForce(now);
+  const { name, hash, trial, meteringOnly } = law.inForce(now);
   return (
     <p class="quiet">
       {say('charterInForce')} <bdi>{name}</bdi> · <code title={hash}>{hash.slice(0, 12)}</code>
       {trial && ` · ${say('trial')}`}
+      {meteringOnly && ` · ${say('meteringOnly')}`}
     </p>
   );
 }

@@ -42,6 +42,7 @@ export interface Charter {
   encoded: string;
   name: string;
   trial: boolean;
+  meteringOnly: boolean;
   parties: { name: string; isOwner: boolean; keys: string[] }[];
   notice: number;
   appealPeriod: number;

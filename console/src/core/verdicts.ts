@@ -11,6 +11,7 @@ export interface CoreVerdict {
   part: string | null;
   charter: string;
   trial: boolean;
+  metering_only?: boolean;
   summary: string;
   statements: { text: string; level: string; as_of: string | null; forgeable: boolean }[];
 }

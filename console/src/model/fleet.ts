@@ -115,6 +115,8 @@ export class Fleet {
   /** A chip that the server stops listing stays, and falls silent. */
   readonly chips = new Map<string, Chip>();
   isListed = false;
+  /** The authority refuses to show this user the GPUs' signed states. */
+  areStatementsWithheld = false;
   /** So many chips had their proofs looked at. */
   checked = 0;
   private bySlot: Chip[] = [];
@@ -161,6 +163,7 @@ export class Fleet {
       const statements = this.checkStatements(first, chips).catch((error: unknown) => {
         // A signer may not read them, and is left with the server's word.
         if (!isDenied(error)) throw error;
+        this.areStatementsWithheld = true;
       });
       await Promise.all([this.checkEnrolments(first, chips), statements]);
       this.checked = Math.max(this.checked, first + chips.length);

@@ -56,7 +56,7 @@ export function Verdict({ core, second, agreement }: Verdicts) {
           {say(`verifiers.${agreement}`)}{' '}
           {holds && 'hasDevice' in second && second.hasDevice && say('verifiers.deviceOnly')}
         </p>
-        {core.trial && <p>{say('trial')}</p>}
+        {core.trial && <p>{say(core.metering_only ? 'meteringOnly' : 'trial')}</p>}
         {/[^0]/.test(core.charter) && (
           <p>
             {say('charter')} <code>{core.charter}</code>

@@ -30,6 +30,7 @@ function answerOf({ isSure, watch }: Snapshot, counts: Counts, announced: number
   if (counts.problems) return ['warn', say('fleet.problems', counts.problems)];
   if (!isSure || !watch.health || watch.fleet.checked === 0) return ['plain', say('fleet.unsure')];
   if (announced || counts.restricting) return ['warn', say('fleet.announced')];
+  if (unknown && watch.fleet.areStatementsWithheld) return ['plain', say('fleet.withheld')];
   return unknown ? ['plain', say('fleet.unknown', unknown)] : ['good', say('fleet.fine')];
 }
 

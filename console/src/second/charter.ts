@@ -42,11 +42,19 @@ export function readCharter(encoded: Bytes) {
   };
 }
 
+/** Whether the charter permits no restriction (docs/spec/charter.md). Action 0 is `observe`. */
+function onlyMeters({ quorums, silence }: Charter): boolean {
+  const restricting = ['license', 'policy', 'firmware', 'suspend', 'transfer'] as const;
+  return silence.action === 0 && !restricting.some((kind) => quorums.has(kind));
+}
+
 /** A charter that an order brings. PROTOCOL §1.2: no way to a stop is shorter than the notice. */
 export function readNextCharter(encoded: Bytes, binds: number): Charter {
   const next = readCharter(encoded);
   if (next.edition === 1 || next.trial) return next;
   const { notice, grace, licenceLongest, renewal, timeAge, fenceAge } = next.bounds;
+  must(next.silence.sunset > binds + notice, "the charter's end date is too early");
+  if (onlyMeters(next)) return next;
   must(
     Math.min(licenceLongest - renewal, timeAge, fenceAge) + grace >= notice,
     'GPUs could stop before the notice period ends',
@@ -54,6 +62,5 @@ export function readNextCharter(encoded: Bytes, binds: number): Charter {
   must(2 * renewal < licenceLongest + grace, 'one missed renewal would stop GPUs');
   const operators = new Set(next.beacons.map(({ operator }) => operator));
   must(next.faults >= 1 && operators.size > 3 * next.faults, 'there are too few beacon operators');
-  must(next.silence.sunset > binds + notice, "the charter's end date is too early");
   return next;
 }

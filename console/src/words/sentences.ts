@@ -26,6 +26,11 @@ export const sentences = {
     '这是试用章程。全部密钥可能由一人持有，因此不能向他人证明任何事。',
     '這是試用章程。全部金鑰可能由一人持有，因此不能向他人證明任何事。',
   ],
+  meteringOnly: [
+    'This fleet only meters. One organisation holds all its keys, and nobody can restrict its GPUs.',
+    '此机群仅用于计量。所有密钥均由一个组织持有，任何人都无法限制其加速卡。',
+    '此機群僅用於計量。所有金鑰均由一個組織持有，任何人都無法限制其加速卡。',
+  ],
   loading: ['Loading and verifying…', '正在读取并核实…', '正在讀取並核實…'],
 
   'fleet.fine': [
@@ -62,6 +67,11 @@ export const sentences = {
     'No order is stopping your GPUs, but {0} {0:is|are} out of contact or not checked.',
     '没有指令停止您的加速卡，但有 {0} 张失联或尚未核实。',
     '沒有指令停止您的加速卡，但有 {0} 張失聯或尚未核實。',
+  ],
+  'fleet.withheld': [
+    'No order is stopping your GPUs. Your key or credential has no permission to read their signed states.',
+    '没有指令停止您的加速卡。您的密钥或凭据无权读取其已签名的状态。',
+    '沒有指令停止您的加速卡。您的金鑰或憑證無權讀取其已簽章的狀態。',
   ],
   'fleet.unsure': [
     'This page has not verified whether any of your GPUs are stopped.',

@@ -219,7 +219,7 @@ void Governor::extend_grace_to_notice() {
 /// A chip that only observes runs up no debt.
 void Governor::charge(TeraOps work) {
   const Standing before = judgement().standing;
-  if (before == Standing::observing) return;
+  if (before == Standing::observing || before == Standing::released) return;
   Lease& lease = state_.lease;
   const bool is_waived = before == Standing::grace && grace().value == 0 && !lease.is_used_up();
   lease.used.value = add_capped(lease.used.value, work.value);
@@ -232,7 +232,8 @@ Result<void> Governor::on_record_usage(cbor::Reader& in, cbor::Writer& out) {
   const bool previews = in.next_is_null();
   if (previews) DAYMARK_CHECK(in.read_null());
   DAYMARK_TRY(const UsageRequest request, read_usage_request(in));
-  DAYMARK_CHECK(require_enrolled());
+  // PROTOCOL §14.8: metering outlives a release.
+  if (state_.life == Life::unprovisioned) return fail(errc::gov_unprovisioned);
   if (request.start < state_.usage_end) return fail(errc::gov_usage_order, field::time);
   // Such a record would keep out all others until its date.
   if (now_.clock.fresh && request.end > now_.clock.latest + usage_ahead_max) {

@@ -18,9 +18,19 @@ std::size_t operator_count(const Charter& charter) {
   return out;
 }
 
+bool is_metering_only(const Charter& charter) {
+  const auto is_allowed = [&](OrderKind kind) {
+    return !charter.quorums[static_cast<std::size_t>(kind)].empty();
+  };
+  return charter.silence.action == OnSilence::observe &&
+         std::ranges::none_of(restricting_kinds, is_allowed);
+}
+
 Result<void> check_arithmetic(const Charter& charter, UnixMillis from) {
   if (charter.edition == Edition::first || charter.trial) return ok();
   const Bounds& b = charter.bounds;
+  const bool ahead = charter.silence.sunset > from + b.notice;
+  if (is_metering_only(charter)) return ahead ? ok() : fail(errc::charter_sunset, field::silence);
   const Millis shortest =
       std::min({b.licence_longest - b.renewal, b.time_age, b.fence_age}) + b.grace;
   if (shortest < b.notice) return fail(errc::charter_stop_before_notice, field::bounds);
@@ -30,7 +40,6 @@ Result<void> check_arithmetic(const Charter& charter, UnixMillis from) {
   const bool borne =
       charter.faults >= 1 && operator_count(charter) >= 3 * std::size_t{charter.faults} + 1;
   if (!borne) return fail(errc::charter_beacons, field::beacons);
-  const bool ahead = charter.silence.sunset > from + b.notice;
   return ahead ? ok() : fail(errc::charter_sunset, field::silence);
 }
 

@@ -7,6 +7,17 @@
 
 namespace daymark::order {
 
+/// The kinds of order with which a GPU could be stopped, limited or taken out of its fleet. A
+/// denial needs the quorum of `suspend`.
+inline constexpr std::array restricting_kinds{OrderKind::license, OrderKind::policy,
+                                              OrderKind::firmware, OrderKind::suspend,
+                                              OrderKind::transfer};
+
+/// Whether the charter permits no restriction at all: it has no quorum for any of those kinds, and
+/// silence stops no GPU. Such a charter is exempt from the test of PROTOCOL §1.2 (§14.8), so one
+/// organisation may hold all its keys.
+[[nodiscard]] bool is_metering_only(const Charter& charter);
+
 /// Distinct operators of the charter's beacons.
 [[nodiscard]] std::size_t operator_count(const Charter& charter);
 

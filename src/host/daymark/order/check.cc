@@ -6,6 +6,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/time.h"
 #include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/check_internal.h"
 #include "daymark/order/errors.h"
@@ -32,7 +33,8 @@ MemberSet everybody(const Charter& charter) {
 /// The quorum of `kind`, if it can be read; else a finding.
 std::optional<tlog::Policy> readable_quorum(const Charter& charter, OrderKind kind, Findings& out) {
   if (charter.quorums[static_cast<std::size_t>(kind)].empty()) {
-    if (std::ranges::find(kinds_needed, kind) != kinds_needed.end()) {
+    const bool is_exempt = kind == OrderKind::license && is_metering_only(charter);
+    if (!is_exempt && std::ranges::find(kinds_needed, kind) != kinds_needed.end()) {
       out.push_back({errc::charter_quorum_unreachable, kind_detail(kind, "-")});
     }
     return std::nullopt;
@@ -134,6 +136,12 @@ void check_size(const Charter& charter, Findings& out) {
 Findings rules_broken(const Charter& charter, Edition edition, std::optional<UnixMillis> from) {
   Findings out;
   check_quorums(charter, out);
+  if (is_metering_only(charter)) {
+    check_size(charter, out);
+    if (from && charter.silence.sunset <= *from + charter.bounds.notice)
+      out.push_back({errc::charter_sunset, to_rfc3339(charter.silence.sunset)});
+    return out;
+  }
   internal::check_log(charter, out);
   check_notice(charter.bounds, out);
   if (edition == Edition::first) check_beacons(charter, out);

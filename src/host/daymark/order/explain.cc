@@ -5,6 +5,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/phrases_internal.h"
 #include "daymark/order/powers.h"
 #include "daymark/order/signer_sets.h"
@@ -59,6 +60,7 @@ class Page {
     line(phrase::fingerprint_line, to_hex(charter_.hash));
     line(phrase::edition_line, static_cast<unsigned>(charter_.edition));
     if (charter_.trial) line(phrase::trial_line);
+    if (is_metering_only(charter_)) line(phrase::metering_only);
   }
 
   [[nodiscard]] std::string reads_of(const Party& party) const {

@@ -6,6 +6,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/text.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/check_internal.h"
 #include "daymark/order/phrases_internal.h"
 #include "daymark/order/powers.h"
@@ -39,7 +40,7 @@ class OutsideAnalysis {
         add_order(OrderKind::license, {"stop", "limit", "locate"}, phrase::outside_license);
     out_.owner_controlled =
         out_.orders_need_owner && observes_ && (licensors & ~with_role(Role::authority)) == 0;
-    add_lapses(licensors);
+    if (!is_metering_only(charter_)) add_lapses(licensors);
     add_location();
     summarise(licensors);
     out_.question = phrase::outside_question;
@@ -162,6 +163,7 @@ class OutsideAnalysis {
     append(observes_ ? phrase::outside_observes : phrase::outside_lapses);
     append(phrase::outside_some_location);
     if (charter_.trial) append(phrase::outside_trial);
+    if (is_metering_only(charter_)) out_.summary = phrase::metering_only;
   }
 
   const Charter& charter_;

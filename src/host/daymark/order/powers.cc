@@ -288,7 +288,13 @@ class Play {
 }  // namespace
 
 std::vector<Power> charter_powers(const Charter& charter, std::optional<UnixMillis> from) {
-  return Play(charter, from).write();
+  std::vector<Power> out = Play(charter, from).write();
+  if (!is_metering_only(charter)) return out;
+  for (Power& power : out) {
+    power.silent.clear();
+    power.wrong.clear();
+  }
+  return out;
 }
 
 }  // namespace daymark::order

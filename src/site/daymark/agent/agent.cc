@@ -142,20 +142,22 @@ Outcome<void> Agent::cycle(const std::stop_token& stop) {
   state_.chip = crypto::chip_id(identity.chip);
   DAYMARK_CHECK(refresh());
   if (!enrolled()) return {};
-  if (!released()) step("ranging", range(stop));
+  if (!released()) {
+    owes_attestation_ = true;
+    step("ranging", range(stop));
+  }
 
   struct Step {
     const char* name = nullptr;
     Outcome<void> (Agent::*run)() = nullptr;
-    bool after_release = false;  ///< a chip that was released says so, and asks for nothing
+    /// A released GPU confirms that and is metered, and asks for nothing.
+    bool after_release = false;
   };
 
-  static constexpr std::array steps{Step{"orders", &Agent::carry_orders},
-                                    Step{"appeals", &Agent::carry_appeals},
-                                    Step{"receipts", &Agent::post_receipts, true},
-                                    Step{"renewal", &Agent::renew},
-                                    Step{"meter", &Agent::read_meter},
-                                    Step{"attestation", &Agent::attest, true}};
+  static constexpr std::array steps{
+      Step{"orders", &Agent::carry_orders},          Step{"appeals", &Agent::carry_appeals},
+      Step{"receipts", &Agent::post_receipts, true}, Step{"renewal", &Agent::renew},
+      Step{"meter", &Agent::read_meter, true},       Step{"attestation", &Agent::attest, true}};
   for (const Step& next : steps) {
     if (stop.stop_requested()) break;
     if (next.after_release || !released()) step(next.name, (this->*next.run)());
@@ -165,6 +167,10 @@ Outcome<void> Agent::cycle(const std::stop_token& stop) {
 }
 
 void Agent::set_beacons(std::vector<BeaconRoute> beacons) {
+  for (BeaconRoute& route : beacons) {
+    const auto local = options_.beacon_addresses.find(route.address);
+    if (local != options_.beacon_addresses.end()) route.address = local->second;
+  }
   const auto is_same = [](const BeaconRoute& one, const BeaconRoute& other) {
     return one.beacon == other.beacon && one.address == other.address;
   };
@@ -491,7 +497,7 @@ Outcome<void> Agent::read_meter() {
 Outcome<void> Agent::count_rest() {
   stop_ = {};
   DAYMARK_CHECK(refresh());
-  if (!enrolled() || released()) return {};
+  if (!enrolled()) return {};
   // Each call counts only part of a long backlog.
   Outcome<void> out = read_meter();
   for (std::size_t before = SIZE_MAX; !backlog_.empty() && backlog_.size() < before;) {
@@ -501,7 +507,11 @@ Outcome<void> Agent::count_rest() {
   return out;
 }
 
+/// An attestation has the totals of the ledger. The authority therefore gets only the first one
+/// that shows a release (PROTOCOL §14.8).
 Outcome<void> Agent::attest() {
+  if (!owes_attestation_) return {};
+  if (!last_attestation_.empty()) return post_attestation(last_attestation_);
   Digest nonce = peers_.random->draw<32>();
   DAYMARK_TRY(const bool is_newest, holds_third_edition());
   if (!is_newest && !known_edition_) {
@@ -510,7 +520,13 @@ Outcome<void> Agent::attest() {
   if (known_edition_) nonce = authority::edition_nonce(*known_edition_, nonce);
   if (peers_.credential) nonce = authority::claim_nonce(*peers_.credential, nonce);
   DAYMARK_TRY(const auto attestation, peers_.governor->attest(nonce));
-  DAYMARK_TRY(const std::string answer, peers_.authority->post_attestation(attestation.bytes));
+  if (released()) last_attestation_ = attestation.bytes;
+  return post_attestation(attestation.bytes);
+}
+
+Outcome<void> Agent::post_attestation(ByteView attestation) {
+  DAYMARK_TRY(const std::string answer, peers_.authority->post_attestation(attestation));
+  owes_attestation_ = !released();
   state_.consistent = answer.find("\"consistent\":true") != std::string::npos;
   return {};
 }

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <functional>
+#include <map>
 #include <optional>
 #include <stop_token>
 #include <string>
@@ -34,6 +35,8 @@ struct AgentOptions {
   Millis renewal_period = hours(6);  ///< after an accepted licence
   Millis retry_period = hours(6);    ///< of what was refused, where nothing else speaks for it
   RangingPatience patience;
+  /// Maps the address that a beacon announces to the one at which this machine reaches it.
+  std::map<std::string, std::string> beacon_addresses = {};
 };
 
 /// One thing that didn't work in a cycle; the next cycle tries again.
@@ -136,6 +139,7 @@ class Agent {
   [[nodiscard]] OrderGround ground() const;
   [[nodiscard]] Outcome<void> read_meter();
   [[nodiscard]] Outcome<void> attest();
+  [[nodiscard]] Outcome<void> post_attestation(ByteView attestation);
   [[nodiscard]] Outcome<void> refresh();
   [[nodiscard]] bool enrolled() const;
   [[nodiscard]] bool released() const;
@@ -161,6 +165,8 @@ class Agent {
   std::optional<order::Edition> known_edition_;  ///< the newest that the governor knows
   Outbox own_outbox_;                            ///< where no other was given
   bool own_socket_ = true;  ///< of the governor's process, until it said that it has none
+  bool owes_attestation_ = false;
+  std::vector<Byte> last_attestation_;  ///< The first one after the release.
 };
 
 /// The state as JSON, one object; docs/reference/settings.md names the members.

@@ -171,7 +171,7 @@ TEST_F(AgentTest, AReleasedChipSaysSoAndAsksForNothing) {
   EXPECT_EQ(authority.receipts.size(), 1U);
   device.wait(hours(7));
   EXPECT_EQ(cycle(), "");
-  EXPECT_EQ(authority.attestations.size(), 2U);
+  EXPECT_EQ(authority.attestations.size(), 1U);
   EXPECT_TRUE(authority.requests.empty());
   EXPECT_EQ(refusals(), 0U);
 }

@@ -177,7 +177,7 @@ TEST_F(BurstTest, RefusesByNameWhatHasNoSession) {
       ask_burst(host, {order::beacons_max, net::print_endpoint(beacon.local())}, RangingPatience{});
   ASSERT_TRUE(nowhere);
   EXPECT_EQ(verdict(*nowhere), "gov_beacon");
-  const auto no_address = ask_burst(host, {0, "beacon.example:1"}, RangingPatience{});
+  const auto no_address = ask_burst(host, {0, "beacon.example"}, RangingPatience{});
   ASSERT_TRUE(no_address);
   EXPECT_EQ(verdict(*no_address), "net_address_malformed");
   // Opened for another key than this beacon's.

@@ -214,7 +214,7 @@ TEST(RangingClient, GovernorHasTheLastWord) {
 
 TEST(RangingClient, RefusesAddressesThatAreNone) {
   TestGovernor governor(beacon::testing::settings());
-  EXPECT_EQ(range_with({0, "beacon.example:1"}, governor).error().error.code,
+  EXPECT_EQ(range_with({0, "beacon.example"}, governor).error().error.code,
             errc::net_address_malformed);
 }
 

@@ -13,6 +13,7 @@
 #include "daymark/bundle/charters.h"
 #include "daymark/bundle/verify.h"
 #include "daymark/governor/documents.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/leaf_file.h"
 #include "daymark/order/proven.h"
 #include "daymark/ranging/receipt_verifier.h"
@@ -67,6 +68,10 @@ class Replay {
 
   /// Whether the chip is under a charter that is marked as a trial.
   [[nodiscard]] bool under_trial() const { return held_ != nullptr && held_->trial; }
+
+  [[nodiscard]] bool only_meters() const {
+    return held_ != nullptr && order::is_metering_only(*held_);
+  }
 
   /// Where in the application the order of this receipt stands. Errors: errc::bundle_receipt;
   /// errc::bundle_heads where the chip had taken anything else by then.

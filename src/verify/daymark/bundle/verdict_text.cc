@@ -58,7 +58,11 @@ std::string to_text(const BundleVerdict& verdict, Language language) {
   if (history_of(verdict).shown() > 0)
     out += fmt::format("{}\n", sentence(verdict.reason, language));
   out += fmt::format("charter {}\n", to_hex(verdict.charter));
-  if (verdict.trial) {
+  if (verdict.metering_only) {
+    out +=
+        "This fleet only meters. One organisation holds all of its keys, so the bundle is "
+        "self-reported.\n";
+  } else if (verdict.trial) {
     out +=
         "This is a trial charter. One person may hold all of its keys, so the bundle proves "
         "nothing to third parties.\n";
@@ -82,7 +86,8 @@ std::string to_json(const BundleVerdict& verdict, Language language) {
               {"reason", reason},
               {"part", verdict.part.empty() ? Json(nullptr) : Json(verdict.part)},
               {"charter", to_hex(verdict.charter)},
-              {"trial", verdict.trial},
+              {"trial", verdict.trial && !verdict.metering_only},
+              {"metering_only", verdict.metering_only},
               {"chip", verdict.chip.empty() ? Json(nullptr) : Json(verdict.chip)},
               {"summary", summary_of(verdict, language)},
               {"basis", to_json(history_of(verdict))},

@@ -198,7 +198,8 @@ BundleVerdict verify_bundle(ByteView bytes, const std::optional<Digest>& trust) 
   out.charter = verification.replay().first_charter();
   if (!done) return out;
   out.statements = verification.statements();
-  out.trial = verification.replay().under_trial();
+  out.metering_only = verification.replay().only_meters();
+  out.trial = verification.replay().under_trial() || out.metering_only;
   out.chip = to_hex(crypto::chip_id(*verification.replay().chip()).view());
   for (Statement& one : out.statements) {
     if (!one.basis || (trust == out.charter && !out.trial)) continue;

@@ -39,10 +39,11 @@ struct BundleVerdict {
   std::string detail;  ///< of the failure
   Digest charter{};
   std::vector<Statement> statements;
-  /// The charter is a trial (PROTOCOL §1.2): one person may hold every key, so nothing of this
-  /// proves anything to others.
+  /// One person may hold every key, so nothing of this proves anything to others. The charter is a
+  /// trial (PROTOCOL §1.2), or `metering_only` is set too.
   bool trial = false;
   std::string chip = {};  // NOLINT(readability-redundant-member-init): its id; empty if refused
+  bool metering_only = false;  ///< The charter permits no restriction (PROTOCOL §14.8).
 };
 
 /// Every part is judged in its turn; the first that fails names the verdict. Pure and safe from

@@ -10,6 +10,11 @@ namespace daymark::report {
 
 namespace {
 
+std::string_view charter_mark(const locate::Observation& observation, Language language) {
+  if (observation.metering_only) return phrase::map_metering_only.in(language);
+  return observation.trial ? phrase::map_trial.in(language) : "";
+}
+
 MapScene scene_of_gpu(const locate::Location& location, const locate::LocationQuery& query,
                       Language language) {
   geo::Zone zone = query.zone.value_or(geo::Zone::any_of({}));
@@ -68,8 +73,7 @@ std::string conditions_of(std::span<const locate::Location> locations, Language 
   if (oldest == nullptr) return {};
   const UnixMillis time{oldest->observation.as_of.value / 1000 * 1000};
   return fmt::format(" · L{} · {}{}", static_cast<unsigned>(oldest->verdict.level),
-                     to_rfc3339(time),
-                     oldest->observation.trial ? phrase::map_trial.in(language) : "");
+                     to_rfc3339(time), charter_mark(oldest->observation, language));
 }
 
 }  // namespace

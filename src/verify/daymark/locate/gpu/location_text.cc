@@ -31,6 +31,7 @@ std::vector<Phrase> limits_of(const Observation& observation) {
             phrase::limit_challenge, phrase::limit_widened, phrase::limit_no_effect};
   }
   if (observation.trial) return {phrase::limit_host, phrase::limit_trial};
+  if (observation.metering_only) return {phrase::limit_host, phrase::limit_metering_only};
   return {phrase::limit_host};
 }
 
@@ -170,6 +171,7 @@ Json LocationPrinter::json(const Location& location) const {
   out["age_s"] = seen.measurements.empty() ? Json() : Json((now - seen.as_of).value / 1000);
   out["method"] = methods.at(static_cast<std::size_t>(seen.method));
   out["trial"] = seen.trial;
+  out["metering_only"] = seen.metering_only;
   out["gpus"] = Json::array();
   for (const NamedGpu& gpu : seen.gpus)
     out["gpus"].push_back({{"chip", to_hex(gpu.chip.view())}, {"name", gpu.name}});

@@ -11,6 +11,7 @@
 #include "daymark/cbor/cose.h"
 #include "daymark/governor/documents.h"
 #include "daymark/locate/gpu/phrases_internal.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/errors.h"
 #include "daymark/ranging/errors.h"
 #include "daymark/ranging/receipt.h"
@@ -36,6 +37,7 @@ class ReceiptObserver {
     out_.gpus = {gpu};
     out_.faults = charter.faults;
     out_.trial = charter.trial;
+    out_.metering_only = order::is_metering_only(charter);
   }
 
   void add(ByteView bytes) {
@@ -126,6 +128,8 @@ Outcome<Observation> observe_bundle(ByteView bundle) {
   if (held == nullptr) return refuse(errc::order_charter, "attestation");
   Observation out = observe_receipts(*held, {crypto::chip_id(claims.chip), {}}, receipts);
   out.trial = std::ranges::any_of(charters.all(), &order::Charter::trial);
+  out.metering_only = std::ranges::any_of(
+      charters.all(), [](const auto* one) { return order::is_metering_only(*one); });
   return out;
 }
 

@@ -40,7 +40,8 @@ struct Observation {
   std::vector<Measurement> measurements;  ///< Their ages are relative to `as_of`.
   UnixMillis as_of;
   std::uint32_t faults = 0;
-  bool trial = false;  ///< The beacons belong to a trial charter.
+  bool trial = false;          ///< The beacons belong to a trial charter.
+  bool metering_only = false;  ///< They belong to a charter that one organisation runs alone.
   std::vector<LandmarkNote> left_out;
   std::vector<LandmarkNote> impossible;  ///< Landmarks that cannot all be where they claim.
   bool has_placeless_beacon = false;     ///< A beacon was left out because it is at 0°, 0°.

@@ -13,6 +13,7 @@
 #include "daymark/bundle/charters.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/ledger/errors.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
 #include "daymark/order/proven.h"
@@ -161,6 +162,7 @@ class ProofVerifier::State {
     }
     out_.fleet_name = sanitise(newest_charter().name);
     out_.is_trial = newest_charter().trial;
+    out_.is_metering_only = order::is_metering_only(newest_charter());
     return ok();
   }
 

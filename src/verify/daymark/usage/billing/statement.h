@@ -96,6 +96,7 @@ struct Statement {
   std::string fleet_name;
   std::vector<Digest> charters;  ///< The fingerprints of the fleet's charters, oldest first.
   bool is_trial = false;
+  bool is_metering_only = false;
   Digest root{};  ///< The head of the ledger, and where and when the log has it.
   LeafIndex log_index;
   UnixMillis logged_at;

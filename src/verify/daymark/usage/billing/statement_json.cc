@@ -50,6 +50,7 @@ StatementJson fleet_json(const Statement& statement) {
   return {{"name", statement.fleet_name},
           {"fingerprint", to_hex(statement.charters.back())},
           {"trial", statement.is_trial},
+          {"metering_only", statement.is_metering_only},
           {"gpus", fleet.gpus},
           {"unfinished_gpus", fleet.unfinished},
           {"in_fleet_seconds", json_seconds(fleet.in_fleet)},

@@ -148,6 +148,7 @@ std::vector<std::string> notes_of(const Statement& statement, Language language)
       to_rfc3339(statement.logged_at));
   add(phrase::fleet, statement.fleet_name, to_hex(statement.charters.back()));
   if (statement.is_trial) add(phrase::trial);
+  if (statement.is_metering_only) add(phrase::metering_only);
   return out;
 }
 
