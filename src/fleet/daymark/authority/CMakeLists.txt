@@ -5,7 +5,7 @@ endif()
 daymark_library(authority
   SOURCES batch_pruning.cc order_enrolments.cc ranging_receipts.cc records.cc routes_statements.cc signature_group.cc
     sync/client.cc sync/mailbox.cc sync/message.cc sync/news.cc sync/server.cc sync/statements.cc sync/writer.cc
-    cosignature_rounds.cc public_answers.cc
+    cosignature_rounds.cc public_answers.cc charter_renewal.cc expiries.cc peer_watch.cc silent_hosts.cc tls_key.cc
     admission.cc answers.cc appeal_desk.cc authority.cc backup.cc batch_desk.cc batch_terms.cc charter_chain.cc chip_desk.cc chip_index.cc client.cc door.cc due_orders.cc
     error_status.cc finding_desk.cc gate_opening.cc follower.cc grant_folder.cc grant_store.cc grants.cc helper.cc issue_desk.cc admissions.cc leaf_archive.cc leaf_desk.cc leaf_folder.cc leaf_list.cc leaf_nodes.cc logged_order.cc metrics.cc order_check.cc order_desk.cc order_index.cc order_life.cc order_streams.cc publisher.cc
     rate_limiter.cc renewal_desk.cc renewal_group.cc request_book.cc retry_loop.cc routes.cc routes_findings.cc routes_joining.cc server.cc several_authorities.cc sqlite_records.cc sqlite_upgrade.cc views.cc
@@ -22,7 +22,7 @@ daymark_library(authority
     forecast/references.cc forecast/routes.cc
     metering/collector.cc metering/history.cc metering/hours.cc metering/members.cc metering/routes.cc metering/summaries.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
-    cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
+    expiries_test.cc peer_watch_test.cc tls_key_test.cc cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
     answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc
     batch_scale_test.cc batch_terms_test.cc charter_chain_test.cc chip_desk_test.cc chip_index_test.cc client_test.cc
     door_test.cc exploration_test.cc fence_terms_test.cc finding_desk_test.cc first_edition_test.cc follower_test.cc grant_folder_test.cc grant_store_test.cc grants_test.cc issue_desk_test.cc admissions_test.cc leaf_archive_test.cc leaf_desk_test.cc late_chip_test.cc leaf_faults_test.cc limits_test.cc logged_order_test.cc metrics_test.cc openapi_test.cc

@@ -330,8 +330,9 @@ bool Admissions::is_named(ByteView announcement) const {
          });
 }
 
-/// A machine is one witness or one beacon; only those that no charter names yet count.
-Outcome<void> Admissions::make_room_for_helper(const Caller& caller) {
+/// A machine is one witness, mirror or beacon, or one of each if it was invited so; only those that
+/// no charter names yet count.
+Outcome<void> Admissions::make_room_for_helper(const Caller& caller, HelperKind kind) {
   constexpr std::size_t shared_most = 16;
   DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
   std::size_t all = 0;
@@ -344,6 +345,8 @@ Outcome<void> Admissions::make_room_for_helper(const Caller& caller) {
     }
     DAYMARK_TRY(const std::string sponsor, sponsor_of({}, one.subject));
     ++all;
+    const Result<Helper> known = open_helper(one.body);
+    if (caller.purpose == Purpose::services && known && known->kind != kind) continue;
     // A token invites one helper, also after that one was admitted.
     const bool invites = caller.purpose.value_or(Purpose::host) != Purpose::host;
     own += (waits || invites) && sponsor == caller.grant ? 1U : 0U;
@@ -370,7 +373,7 @@ Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) 
       return before;
     }
   } else {
-    if (!is_named(message)) DAYMARK_CHECK(make_room_for_helper(caller));
+    if (!is_named(message)) DAYMARK_CHECK(make_room_for_helper(caller, helper.kind));
     DAYMARK_CHECK(records_.put_document(
         {DocumentKind::host, {}, key, bytes_from(bytes_of(caller.grant)), now}));
   }

@@ -78,7 +78,7 @@ class Admissions {
   [[nodiscard]] Outcome<void> make_room(const ChipId& chip, const Caller& caller);
   [[nodiscard]] Outcome<std::vector<Document>> open_requests();
   [[nodiscard]] Outcome<void> remove(const Document& request);
-  [[nodiscard]] Outcome<void> make_room_for_helper(const Caller& caller);
+  [[nodiscard]] Outcome<void> make_room_for_helper(const Caller& caller, HelperKind kind);
   [[nodiscard]] bool is_named(ByteView announcement) const;
   [[nodiscard]] bool is_over(const Document& request, Millis life) const;
 

@@ -265,9 +265,19 @@ Outcome<Caller> Authority::identify(const net::HttpRequest& request, const Route
   if (encoded.status != 200) return refuse(errc::authority_busy, request.path);
   DAYMARK_TRY(const order::Charter charter,
               about(order::parse_charter(bytes_of(encoded.body)), "charter"));
-  DAYMARK_TRY(Caller caller, admit_key_login(*login, request.path, charter, clock().now()));
-  if (route.roles.has(Role::signer)) return caller;
-  return refuse(errc::authority_role_denied, request.method + " " + request.path, "a party's key");
+  Outcome<Caller> caller = admit_key_login(*login, request.path, charter, clock().now());
+  if (!caller && request.path.starts_with("/amendments/")) {
+    if (Outcome<Caller> future = identify_future_party(*login, request.path)) return future;
+  }
+  if (!caller || route.roles.has(Role::signer)) return caller;
+  return admit_party_as_reader(*std::move(caller), route, charter);
+}
+
+/// A party may verify the amendment that names it while that is in its notice period.
+Outcome<Caller> Authority::identify_future_party(std::string_view login, std::string_view path) {
+  const ByteView newest = orders_.charters().links().back()->charter.encoded;
+  DAYMARK_TRY(const order::Charter next, about(order::parse_charter(newest), "charter"));
+  return admit_key_login(login, path, next, clock().now());
 }
 
 /// Who may not come in takes nobody's place in the queue.
@@ -374,6 +384,17 @@ std::vector<std::string> Authority::peer_urls() {
   std::vector<std::string> out = urls_of(charter->log_policy);
   std::ranges::move(urls_of(charter->mirror_policy), std::back_inserter(out));
   return out;
+}
+
+std::optional<Failure> Authority::refusal_of(const std::string& peer_url) const {
+  return parts_.peers == nullptr ? std::nullopt : parts_.peers->refusal_of(peer_url);
+}
+
+void Authority::ask_peer_again(const std::string& url) {
+  const Outcome<std::vector<Byte>> published = log_file("/checkpoint");
+  const Result<order::Charter> charter = orders_.charter();
+  if (published && charter)
+    parts_.publisher->ask_again(*charter, url, std::string(text_of(*published)));
 }
 
 Outcome<void> Authority::exchange_grant(const std::string& id, const Grant& next) {

@@ -109,6 +109,11 @@ class Authority {
   /// URLs of the witnesses and mirrors of the charter in force: whom a watch should ask.
   [[nodiscard]] std::vector<std::string> peer_urls();
 
+  /// PeerWatch::refusal_of.
+  [[nodiscard]] std::optional<Failure> refusal_of(const std::string& peer_url) const;
+  /// Publisher::ask_again with the published checkpoint. It does not hold the lock while it waits.
+  void ask_peer_again(const std::string& url);
+
   /// Whether it extends the log: it is alone, or the leader among replicas.
   [[nodiscard]] bool leads() const;
 
@@ -185,6 +190,8 @@ class Authority {
  private:
   [[nodiscard]] net::HttpResponse answer(const net::HttpRequest& request);
   [[nodiscard]] Outcome<Caller> identify(const net::HttpRequest& request, const Route& route);
+  [[nodiscard]] Outcome<Caller> identify_future_party(std::string_view login,
+                                                      std::string_view path);
   [[nodiscard]] net::HttpResponse call(const Route& route, RouteCall call);
   [[nodiscard]] net::HttpResponse call_in_turn(const Route& route, const RouteCall& call);
   [[nodiscard]] net::HttpResponse call_publicly(const Route& route, const RouteCall& call);

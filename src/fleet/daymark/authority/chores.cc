@@ -6,7 +6,9 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/batch_interval.h"
 #include "daymark/authority/batch_pruning.h"
+#include "daymark/authority/charter_renewal.h"
 #include "daymark/authority/chores_internal.h"
 #include "daymark/authority/follower.h"
 #include "daymark/authority/geofences.h"
@@ -17,6 +19,7 @@
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/crypto/random.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/url.h"
 
@@ -88,6 +91,7 @@ class PeerLooks {
     const bool is_reachable = answer && answer->status < 500;
     parts_.watch.note(listed, is_reachable);
     if (!parts_.authority.leads()) return is_reachable;
+    if (is_reachable && parts_.watch.refusal_of(listed)) parts_.authority.ask_peer_again(listed);
     const Outcome<std::string> head = fetch_peer_head(url, parts_.origin, limits);
     const Outcome<void> heard = head ? parts_.authority.hear_head(*head) : Outcome<void>{};
     if (!heard) trouble_.note(heard);
@@ -154,10 +158,45 @@ class Issuing {
   Outcome<bool> draft() {
     DAYMARK_TRY(const std::string terms, read_text(options_.issue_file, terms_size_max));
     examine_geofences(terms);
-    Outcome<bool> drafted = authority_.issue(terms, options_.issue_every);
+    DAYMARK_TRY(const Millis every, interval(terms));
+    Outcome<bool> drafted = authority_.issue(terms, every);
     if (drafted) return drafted;
     return std::unexpected(
         Failure(drafted.error().error, options_.issue_file, drafted.error().detail));
+  }
+
+  /// The draft reports terms that cannot be read.
+  Outcome<Millis> interval(const std::string& text) {
+    if (!options_.scales_issue_interval) return options_.issue_every;
+    DAYMARK_TRY(const std::uint64_t gpus, authority_.records().chip_count());
+    if (gpus <= gpus_per_batch_hour) return options_.issue_every;
+    DAYMARK_TRY(const order::Charter charter, about(authority_.orders().charter(), "charter"));
+    if (std::exchange(measured_terms_, text) != text) validity_ = shortest_validity(text, charter);
+    const Millis out = batch_interval(gpus, validity_, charter.bounds);
+    if (!std::exchange(has_started_, true)) DAYMARK_CHECK(skip_needless_recovery(out));
+    return out;
+  }
+
+  static Millis shortest_validity(const std::string& text, const order::Charter& charter) {
+    const Outcome<BatchTerms> terms = parse_terms(text, charter);
+    if (!terms) return {};
+    Millis out = terms->common.validity;
+    for (const auto& [chip, own] : terms->chips)
+      out = std::min(out, own.validity);
+    return out;
+  }
+
+  /// A recovery drafts many batches, which a large fleet needs only if it has missed one.
+  Outcome<void> skip_needless_recovery(Millis every) {
+    DAYMARK_TRY(const auto newest, authority_.records().batches({.limit = 1}));
+    if (newest.empty()) return {};
+    DAYMARK_TRY(const auto stored, authority_.records().order(newest.front().order));
+    const UnixMillis now = authority_.clock().now();
+    if (!stored || !stored->publication || now - stored->publication->logged_at > every + hours(1))
+      return {};
+    const auto lock = authority_.lock();
+    authority_.issues().note_activity(now);
+    return {};
   }
 
   /// The result changes only with the terms and the charters. A draft reports any error.
@@ -177,7 +216,30 @@ class Issuing {
   const ServerOptions& options_;
   Authority& authority_;
   std::tuple<std::string, Digest, std::size_t> examined_;
+  std::string measured_terms_;
+  Millis validity_;  ///< The shortest in `measured_terms_`.
+  bool has_started_ = false;
   TroubleLog trouble_{"cannot draft licences: "};
+};
+
+/// Proposes the charter's renewal.
+class Renewing {
+ public:
+  explicit Renewing(Authority& authority) : authority_(authority) {}
+
+  bool attempt() {
+    if (!authority_.leads()) return false;
+    const Outcome<bool> proposed = propose_renewal(authority_, random_);
+    trouble_.note(proposed);
+    if (proposed.value_or(false))
+      write_log(LogLevel::info, "authority", "the charter's renewal is waiting for signatures");
+    return false;
+  }
+
+ private:
+  Authority& authority_;
+  crypto::SystemRandom random_;
+  TroubleLog trouble_{"cannot propose the charter's renewal: "};
 };
 
 /// Revokes the credentials of retired hosts.
@@ -254,6 +316,7 @@ struct Chores::Loops {
         publishing(parts.authority),
         following(parts.options, parts.authority),
         issuing(parts.options, parts.authority),
+        renewing(parts.authority),
         retiring(parts.authority),
         pruning(parts),
         counting(parts.options, parts.authority),
@@ -262,6 +325,7 @@ struct Chores::Loops {
         publish(parts.options.retry, [this] { return publishing.attempt(); }),
         follow(parts.options.retry, [this] { return following.attempt(); }),
         issue({seconds(1), seconds(1)}, [this] { return issuing.attempt(); }),
+        renew({seconds(10), seconds(10)}, [this] { return renewing.attempt(); }),
         retire({seconds(2), seconds(2)}, [this] { return retiring.attempt(); }),
         prune({seconds(10), seconds(10)}, [this] { return pruning.attempt(); }),
         count({Millis{500}, Millis{500}}, [this] { return counting.attempt(); }) {}
@@ -271,6 +335,7 @@ struct Chores::Loops {
   Publishing publishing;
   Following following;
   Issuing issuing;
+  Renewing renewing;
   Retiring retiring;
   Pruning pruning;
   UsageCounting counting;
@@ -278,6 +343,7 @@ struct Chores::Loops {
   RetryLoop publish;
   RetryLoop follow;
   RetryLoop issue;
+  RetryLoop renew;
   RetryLoop retire;
   RetryLoop prune;
   RetryLoop count;
@@ -286,6 +352,8 @@ struct Chores::Loops {
 Chores::Chores(const ChoreParts& parts) : loops_(std::make_unique<Loops>(parts)) {
   parts.authority.problem_board().update([&](ProblemNotes& notes) {
     notes.issues_licences = !parts.options.issue_file.empty();
+    notes.certificate_file = parts.options.tls.certificate_file;
+    notes.serving_since = parts.authority.clock().now();
     notes.terms_file = parts.options.issue_file;
     if (!parts.authority.leadership()) notes.directory = parts.options.folder;
   });
@@ -298,8 +366,8 @@ std::string Chores::run_now(const std::stop_token& stop) {
   all.issuing.is_requested = true;
   all.counting.is_requested = true;
   // A batch is drafted only when a second attempt finds that no further requests have arrived.
-  for (RetryLoop* loop : {&all.look, &all.follow, &all.publish, &all.issue, &all.issue, &all.retire,
-                          &all.prune, &all.count})
+  for (RetryLoop* loop : {&all.look, &all.follow, &all.publish, &all.issue, &all.issue, &all.renew,
+                          &all.retire, &all.prune, &all.count})
     loop->attempt_now(stop);
   all.issuing.is_requested = false;
   // The orders that apply to a host also depend on the time.

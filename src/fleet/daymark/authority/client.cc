@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <thread>
 
 #include <fmt/format.h>
 
@@ -18,8 +17,10 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
+#include "daymark/net/errors.h"
 #include "daymark/net/http_client.h"
 #include "daymark/net/http_connection.h"
+#include "daymark/net/retry.h"
 
 namespace daymark::authority {
 
@@ -33,14 +34,6 @@ constexpr int pages_max = 4096;
 
 /// A million leaves take their time.
 constexpr net::HttpLimits drafting_patience{.answer_timeout = minutes(10)};
-
-Outcome<std::string> checked(Outcome<net::HttpResponse> answer, const std::string& url) {
-  if (!answer) return std::unexpected(std::move(answer).error());
-  if (answer->status == 200) return std::move(answer->body);
-  if (answer->status == 404)
-    return refuse(errc::authority_not_found, url, error_sentence(answer->body));
-  return refuse(errc::authority_refused, url, error_sentence(answer->body));
-}
 
 /// A list of byte strings, each of which `parse` reads.
 template <class Item>
@@ -59,6 +52,17 @@ Result<std::vector<Item>> parse_items(ByteView body, Result<Item> (*parse)(ByteV
 }
 
 }  // namespace
+
+Outcome<std::string> checked_body(net::HttpResponse response, const std::string& url) {
+  if (response.status == 200) return std::move(response.body);
+  if (response.content_type.starts_with("text/html")) {
+    const Errc code = response.status >= 500 ? errc::net_unreachable : errc::net_status;
+    return refuse(response.status == 404 ? errc::authority_not_found : code, url,
+                  fmt::format("a proxy or web server responded with status {}", response.status));
+  }
+  return refuse(response.status == 404 ? errc::authority_not_found : errc::authority_refused, url,
+                error_sentence(response.body));
+}
 
 struct AuthorityClient::KeptConnection {
   explicit KeptConnection(const net::HttpAccess& access) : connection(access) {}
@@ -79,20 +83,23 @@ void AuthorityClient::close_connection() const {
   kept_->connection.close();
 }
 
+Outcome<net::HttpResponse> AuthorityClient::exchange(std::string_view method,
+                                                     const std::string& path,
+                                                     const net::HttpContent& content,
+                                                     const net::HttpLimits& limits) const {
+  const std::string url = url_ + path;
+  return net::send_with_retries(method, [&] {
+    if (!kept_) return net::http_send(method, url, content, access_, limits);
+    const MutexLock lock(kept_->mutex);
+    return kept_->connection.send({method, url, content, limits});
+  });
+}
+
 Outcome<std::string> AuthorityClient::send(std::string_view method, const std::string& path,
                                            const net::HttpContent& content,
                                            const net::HttpLimits& limits) const {
-  const std::string url = url_ + path;
-  if (!kept_) return checked(net::http_send(method, url, content, access_, limits), url);
-  const MutexLock lock(kept_->mutex);
-  const net::HttpCall call{method, url, content, limits};
-  Outcome<net::HttpResponse> answer = kept_->connection.send(call);
-  if (answer && answer->status == 429) {
-    // Even the lowest rate limit allows a request every second.
-    std::this_thread::sleep_for(std::chrono::seconds(1));
-    answer = kept_->connection.send(call);
-  }
-  return checked(std::move(answer), url);
+  DAYMARK_TRY(net::HttpResponse response, exchange(method, path, content, limits));
+  return checked_body(std::move(response), url_ + path);
 }
 
 Outcome<std::string> AuthorityClient::get(const std::string& path) const {

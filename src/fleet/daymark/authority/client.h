@@ -19,6 +19,10 @@ namespace daymark::authority {
 /// Takes one item of a walk; an error ends it.
 using TakeBytes = std::function<Outcome<void>(ByteView item)>;
 
+/// The body of a response with status 200. Errors: errc::authority_not_found and
+/// errc::authority_refused with the authority's sentence; errc::net_* for a proxy's web page.
+[[nodiscard]] Outcome<std::string> checked_body(net::HttpResponse response, const std::string& url);
+
 /// What the agent of one chip asks of an authority: AuthorityClient, or a test's own.
 class ChipServices {
  public:
@@ -59,8 +63,7 @@ class AuthorityClient final : public ChipServices {
 
   [[nodiscard]] const std::string& url() const { return url_; }
 
-  /// A copy for a series of requests. They take turns on one connection, and wait for the rate
-  /// limit instead of failing.
+  /// A copy for a series of requests. They take turns on one connection.
   [[nodiscard]] AuthorityClient keeping_connection() const;
   /// Ends such a series. The next request connects again.
   void close_connection() const;
@@ -148,6 +151,13 @@ class AuthorityClient final : public ChipServices {
   [[nodiscard]] Outcome<std::string> post(const std::string& path, ByteView body,
                                           std::string_view type,
                                           const net::HttpLimits& limits = {}) const;
+
+  /// Sends a request, repeats it after a temporary failure (net/retry.h), and returns the response
+  /// whatever its status.
+  [[nodiscard]] Outcome<net::HttpResponse> exchange(std::string_view method,
+                                                    const std::string& path,
+                                                    const net::HttpContent& content,
+                                                    const net::HttpLimits& limits) const;
 
   /// The credential that this client presents, and how it verifies the server.
   [[nodiscard]] const net::HttpAccess& access() const { return access_; }

@@ -187,13 +187,16 @@ TEST_F(DoorTest, EveryRouteLetsInThoseRolesAlone) {
   }
 }
 
-TEST_F(DoorTest, APartysKeyHasTheRightsOfASigner) {
+TEST_F(DoorTest, APartysKeyHasTheRightsOfASignerAndReadsStates) {
   order::testing::World& world = fleet.office.world;
   crypto::SecretSigner key(world.party("maker").spare.sign);
   const std::string login = bearer(make_key_login(world.charter().fleet, world.now, key).value());
+  const std::set<std::string_view> states{"/feed", "/leaves/*/*", "/chips/*/attestation",
+                                          "/chips/*/receipts", "/statements"};
   for (const Route& route : routes()) {
     const net::HttpResponse answer = ask(route.method, path_of(route), login);
-    EXPECT_EQ(is(answer, 403, "authority_role_denied"), !route.roles.has(Role::signer))
+    const bool is_allowed = route.roles.has(Role::signer) || states.contains(route.pattern);
+    EXPECT_EQ(is(answer, 403, "authority_role_denied"), !is_allowed)
         << route.method << " " << route.pattern;
     EXPECT_NE(answer.status, 401U);
   }

@@ -57,7 +57,7 @@ Outcome<void> GrantFolder::revoke(const std::string& id) const {
 Outcome<void> GrantFolder::exchange(const std::string& id, const Grant& next) const {
   DAYMARK_TRY(const tlog::FolderLock lock, take_grants_lock(folder_));
   DAYMARK_TRY(Grants grants, read());
-  DAYMARK_CHECK(about(grants.remove(id), id));
+  DAYMARK_CHECK(about(grants.spend(id), id));
   DAYMARK_CHECK(about(grants.add(next), next.id()));
   return write_text(file(), grants.print(), FileMode::secret);
 }

@@ -22,7 +22,8 @@ constexpr std::string_view any_chip = "any";
 constexpr std::array<std::string_view, all_roles.size()> role_names{
     "operator", "signer", "agent", "auditor", "monitor", "newcomer", "admin"};
 
-constexpr std::array<std::string_view, 4> purpose_names{"host", "witness", "beacon", "mirror"};
+constexpr std::array<std::string_view, 5> purpose_names{"host", "witness", "beacon", "mirror",
+                                                        "services"};
 
 std::string id_of(const Digest& hash) {
   return to_hex(ByteView(hash).first(8));
@@ -39,6 +40,7 @@ GrantJson json_of(const Grant& grant) {
                 {"sha256", to_hex(grant.hash)}};
   if (grant.scope.purpose) out["purpose"] = name_of(*grant.scope.purpose);
   if (!grant.granted_by.empty()) out["granted_by"] = grant.granted_by;
+  if (grant.uses > 1) out["uses"] = grant.uses;
   return out;
 }
 
@@ -65,6 +67,10 @@ Result<Grant> grant_of(const nlohmann::json& item) {
   DAYMARK_TRY(out.hash, from_hex_fixed<32>(hash));
   out.granted_by = internal::text_member(item, "granted_by").value_or("");
   out.scope.purpose = purpose_named(internal::text_member(item, "purpose").value_or(""));
+  if (const auto uses = item.find("uses"); uses != item.end()) {
+    if (!uses->is_number_unsigned()) return fail(errc::authority_grants_malformed);
+    out.uses = uses->get<std::uint32_t>();
+  }
   // An earlier release that rewrites the list keeps the chip and drops the purpose.
   if (out.scope.chip == ChipId{} && !out.scope.purpose) out.scope.purpose = Purpose::host;
   return out;
@@ -191,6 +197,13 @@ Result<void> Grants::remove(const std::string& id) {
   if (found == by_id_.end()) return fail(errc::authority_grant_unknown);
   revoked_.insert(found->second.hash);
   by_id_.erase(found);
+  return ok();
+}
+
+Result<void> Grants::spend(const std::string& id) {
+  const auto found = by_id_.find(id);
+  if (found == by_id_.end() || found->second.uses <= 1) return remove(id);
+  --found->second.uses;
   return ok();
 }
 

@@ -20,8 +20,9 @@
 
 namespace daymark::authority {
 
-/// What a machine that joins by a token does for the fleet.
-enum class Purpose : unsigned char { host, witness, beacon, mirror };
+/// What a machine that joins by a token does for the fleet. With `services`, it may run one
+/// witness, one beacon and one mirror.
+enum class Purpose : unsigned char { host, witness, beacon, mirror, services };
 
 [[nodiscard]] std::string_view name_of(Purpose purpose);
 [[nodiscard]] std::optional<Purpose> purpose_named(std::string_view name);
@@ -51,6 +52,7 @@ struct Grant {
   /// The id of the administrator or token that it came from; empty: somebody with access to the
   /// store.
   std::string granted_by = {};  // NOLINT(readability-redundant-member-init)
+  std::uint32_t uses = 1;       ///< How many more machines a join token admits.
 
   /// The first 8 bytes of the hash: names the grant in lists, opens nothing.
   [[nodiscard]] std::string id() const;
@@ -93,6 +95,9 @@ class Grants {
   /// Errors: errc::authority_grant_unknown.
   [[nodiscard]] Result<void> remove(const std::string& id);
 
+  /// Counts one use of a join token, and removes it with its last. Errors: as for `remove`.
+  [[nodiscard]] Result<void> spend(const std::string& id);
+
   /// Takes over the grants and revocations of `changes`.
   void merge(const Grants& changes);
   /// Removes a grant, if it is there, without marking it as revoked.
@@ -113,9 +118,9 @@ class GrantSource {
   /// The grants as they are now. Safe from several threads.
   [[nodiscard]] virtual Outcome<std::shared_ptr<const Grants>> current() = 0;
 
-  /// Ends one grant and adds another, in one step. Safe from several threads. Errors:
-  /// errc::authority_grant_unknown where the first is known no more, errc::authority_role_denied
-  /// where the grants never change.
+  /// Spends one grant (Grants::spend) and adds another, in one step. Safe from several threads.
+  /// Errors: errc::authority_grant_unknown where the first is known no more,
+  /// errc::authority_role_denied where the grants never change.
   [[nodiscard]] virtual Outcome<void> exchange(const std::string& id, const Grant& next) {
     (void)next;
     return refuse(errc::authority_role_denied, id);

@@ -36,6 +36,16 @@ TEST_F(GrantsTest, RolesHaveNamesOfTheirOwn) {
   EXPECT_EQ(role_named(""), std::nullopt);
 }
 
+TEST_F(GrantsTest, AJoinTokenIsSpentAsOftenAsItStates) {
+  Grants grants;
+  Grant token{{Role::newcomer, {}}, credential_hash(make_credential(random)).value(), {1000}};
+  token.uses = 3;
+  ASSERT_TRUE(grants.add(token));
+  for (int i = 0; i < 3; ++i)
+    EXPECT_TRUE(grants.spend(token.id()));
+  EXPECT_FALSE(grants.spend(token.id()));
+}
+
 TEST_F(GrantsTest, ASetOfRolesHasItsMembersAlone) {
   const Roles two = Role::agent | Role::auditor;
   for (const Role role : all_roles) {

@@ -50,6 +50,10 @@ class IssueDesk {
     ++progress_;
   }
 
+  /// Tells the desk that requests were still being answered at this time, so that a short restart
+  /// does not count as an outage.
+  void note_activity(UnixMillis at) { arrived_at_ = at; }
+
   /// Begins anew, as after a start: another leader may have issued batches in between.
   void forget();
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "daymark/authority/proposal.h"
+#include "daymark/authority/routes.h"
 #include "daymark/base/text.h"
 
 namespace daymark::authority {
@@ -16,6 +17,7 @@ bool may_call(const order::Charter& charter, std::size_t party, std::string_view
   using order::OrderKind;
   // The routes for proposals check the kind of each one, and charters are public.
   if (path.starts_with("/proposals") || path.starts_with("/amendments/")) return true;
+  if (path == "/problems") return true;  // It leaves out details that the party may not read.
   if (path == "/admissions") return may_read(charter, party, OrderKind::enrol);
   if (path.starts_with("/batches/") || path.starts_with("/findings/") || path == "/chips" ||
       path.starts_with("/geofences")) {
@@ -25,6 +27,14 @@ bool may_call(const order::Charter& charter, std::size_t party, std::string_view
     if (!may_read(charter, party, static_cast<OrderKind>(kind))) return false;
   }
   return true;
+}
+
+const order::Party* party_of_caller(const Caller& caller, const order::Charter& charter) {
+  const auto parties = charter.party_list();
+  const auto party =
+      std::ranges::find(parties, std::string_view(caller.grant).substr(party_grant_prefix.size()),
+                        &order::Party::name);
+  return party == parties.end() ? nullptr : &*party;
 }
 
 }  // namespace
@@ -63,14 +73,29 @@ Outcome<Caller> admit_key_login(std::string_view token, std::string_view path,
   return out;
 }
 
+Outcome<Caller> admit_party_as_reader(Caller caller, const Route& route,
+                                      const order::Charter& charter) {
+  const auto denied = [&](std::string why) {
+    return refuse(errc::authority_role_denied,
+                  std::string(route.method) + " " + std::string(route.pattern), std::move(why));
+  };
+  const order::Party* const party = party_of_caller(caller, charter);
+  const bool only_reads = route.roles.has(Role::auditor) && route.roles.has(Role::admin);
+  if (party == nullptr || !only_reads) return denied("a party's key");
+  if (party->role == order::Role::owner || party->role == order::Role::authority) {
+    caller.role = Role::auditor;
+    return caller;
+  }
+  if (!route.pattern.starts_with("/usage") && !route.pattern.ends_with("/ranging")) return caller;
+  return denied("the charter does not disclose the GPUs' locations and usage to " +
+                std::string(party->name) + "; the operator can grant an auditor's credential");
+}
+
 bool caller_may_read(const Caller& caller, const order::Charter& charter, order::OrderKind kind) {
   if (!caller.grant.starts_with(party_grant_prefix)) return true;
-  const auto parties = charter.party_list();
-  const auto party =
-      std::ranges::find(parties, std::string_view(caller.grant).substr(party_grant_prefix.size()),
-                        &order::Party::name);
-  return party != parties.end() &&
-         may_read(charter, static_cast<std::size_t>(party - parties.begin()), kind);
+  const order::Party* const party = party_of_caller(caller, charter);
+  return party != nullptr &&
+         may_read(charter, static_cast<std::size_t>(party - charter.parties.data()), kind);
 }
 
 }  // namespace daymark::authority

@@ -25,6 +25,15 @@ inline constexpr Millis key_login_skew = minutes(5);
 [[nodiscard]] Outcome<Caller> admit_key_login(std::string_view token, std::string_view path,
                                               const order::Charter& charter, UnixMillis now);
 
+struct Route;
+
+/// Decides on a route that is not for signers, for a caller from admit_key_login. The owner and an
+/// authority read all that an auditor does, and get that role. Any other party reads the GPUs'
+/// signed states and licences, but neither their round trips, which show where they are, nor their
+/// usage. Errors: errc::authority_role_denied.
+[[nodiscard]] Outcome<Caller> admit_party_as_reader(Caller caller, const Route& route,
+                                                    const order::Charter& charter);
+
 /// True unless the caller logged in with the key of a party that may not read this kind of order.
 [[nodiscard]] bool caller_may_read(const Caller& caller, const order::Charter& charter,
                                    order::OrderKind kind);

@@ -38,6 +38,17 @@ void put_problems(Exposition& out, const Figures& figures) {
 
 }  // namespace
 
+void put_expiries(Exposition& out, std::span<const ExpiryMetric> expiries) {
+  const auto put_times = [&](UnixMillis ExpiryMetric::* time) {
+    for (const ExpiryMetric& one : expiries)
+      put_count(out, static_cast<std::uint64_t>((one.*time).value / 1000), "kind", one.kind);
+  };
+  out.gauge("expiry_timestamp_seconds", "Unix time at which the item in the kind label expires.");
+  put_times(&ExpiryMetric::at);
+  out.gauge("expiry_due_timestamp_seconds", "Unix time from which that item must be renewed.");
+  put_times(&ExpiryMetric::due);
+}
+
 std::string metrics_text(const Figures& figures) {
   const RecordCounts& records = figures.records;
   Exposition out(ExpositionForm::open_metrics);
@@ -56,6 +67,7 @@ std::string metrics_text(const Figures& figures) {
   }
   put_peers(out, figures);
   put_problems(out, figures);
+  put_expiries(out, figures.expiries);
   if (const std::optional<Leadership>& leadership = figures.leadership) {
     gauge("leader", leadership->is_leader ? 1 : 0,
           "1 if this replica is the leader, which appends to the log.");

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -39,6 +40,16 @@ struct PeerCount {
   std::uint64_t of = 0;
 };
 
+/// An entry of the list in expiries.h.
+struct ExpiryMetric {
+  std::string_view kind;
+  UnixMillis at;
+  UnixMillis due;
+};
+
+/// Adds the families expiry_timestamp_seconds and expiry_due_timestamp_seconds.
+void put_expiries(Exposition& out, std::span<const ExpiryMetric> expiries);
+
 /// What /metrics shows: counts alone, nothing of a single chip or order.
 struct Figures {
   std::uint64_t log_entries = 0;
@@ -51,6 +62,7 @@ struct Figures {
   std::vector<std::string> problems = {};
   /// The time of the last backup, or 0 if there was none. Empty if the store is not a directory.
   std::optional<UnixMillis> last_backup = std::nullopt;
+  std::vector<ExpiryMetric> expiries = {};
 };
 
 /// Text of `openmetrics_type`, ended by "# EOF".

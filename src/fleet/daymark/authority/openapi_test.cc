@@ -147,8 +147,8 @@ class OpenApiTest : public ::testing::Test {
 
 TEST_F(OpenApiTest, EveryRouteIsInTheFileAndTheOtherWayRound) {
   std::map<std::string, Json> described = operations();
-  // The log's static files stand outside the table.
-  for (const char* path : {"GET /checkpoint", "GET /tile/*"})
+  // The log's static files and the TLS key are served outside the table.
+  for (const char* path : {"GET /checkpoint", "GET /tile/*", "GET /tls-key"})
     EXPECT_EQ(described.erase(path), 1U) << path;
   EXPECT_EQ(described.size(), routes().size());
   for (const Route& route : routes()) {

@@ -1,11 +1,14 @@
 // What an authority's background tasks and its signers have found out, for GET /problems.
 #pragma once
 
+#include <chrono>
 #include <map>
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
+#include "daymark/authority/problems.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
@@ -19,7 +22,11 @@ struct ProblemNotes {
   std::string directory;  ///< The authority's directory. Empty if the store is a database.
   std::optional<Failure> draft_failure;  ///< Why the last attempt to draft licences failed.
   std::string terms_file;  ///< The terms of scheduled licences. Empty if there is no schedule.
-  std::string geofence_problem;  ///< As from Geofences::problem_in.
+  std::string geofence_problem;             ///< As from Geofences::problem_in.
+  std::string certificate_file;             ///< Empty without TLS.
+  std::optional<UnixMillis> serving_since;  ///< Empty unless the background tasks are running.
+  std::vector<SilentHost> silent_hosts;     ///< The last result of find_silent_hosts.
+  std::chrono::steady_clock::time_point silent_hosts_expire;
   // Authority::problem_notes fills in the rest.
   Outcome<void> log;                            ///< The result of Authority::check_log.
   std::map<std::string, std::string> refusals;  ///< As in IssueDesk.

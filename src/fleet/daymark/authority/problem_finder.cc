@@ -8,7 +8,12 @@
 
 #include "daymark/authority/backup.h"
 #include "daymark/authority/chip_directory.h"
+#include "daymark/authority/forecast/batch_summary.h"
+#include "daymark/authority/silent_hosts.h"
 #include "daymark/base/error_table.h"
+#include "daymark/base/file.h"
+#include "daymark/base/timer.h"
+#include "daymark/net/certificates.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::authority {
@@ -81,6 +86,81 @@ void find_silent_peers(const ProblemNotes& notes, std::string_view policy, std::
                  "it and the authority."});
 }
 
+/// A peer that does not respond at all is reported as unreachable instead.
+void find_refusing_peers(Authority& authority, const ProblemNotes& notes,
+                         const order::Charter& charter, Problems& out) {
+  for (const std::string_view policy : {charter.log_policy, charter.mirror_policy}) {
+    for (const std::string& url : urls_of(policy)) {
+      const std::optional<Failure> why = authority.refusal_of(url);
+      if (!why || notes.silent_peers.contains(url)) continue;
+      out.push_back({std::string(problem_code::peer_refuses),
+                     "A witness or mirror refused to cosign the log: " + describe(*why),
+                     "Ask its operator. Status 404 means that it does not know this log yet, and "
+                     "429 that it limits the rate of requests."});
+    }
+  }
+}
+
+/// The search reads every attestation, so a large fleet's result is reused. That keeps it to 1% of
+/// a core. Hosts need a moment to return after a start.
+Outcome<std::vector<SilentHost>> current_silent_hosts(Authority& authority,
+                                                      const ProblemNotes& notes) {
+  const UnixMillis now = authority.clock().now();
+  if (!notes.serving_since || !has_elapsed(minutes(2), *notes.serving_since, now))
+    return std::vector<SilentHost>();
+  const auto began = std::chrono::steady_clock::now();
+  if (began < notes.silent_hosts_expire) return notes.silent_hosts;
+  DAYMARK_TRY(std::vector<SilentHost> out, find_silent_hosts(authority.records(), now));
+  const auto took = std::chrono::steady_clock::now() - began;
+  authority.problem_board().update([&](ProblemNotes& kept) {
+    kept.silent_hosts = out;
+    if (took > std::chrono::milliseconds(100)) kept.silent_hosts_expire = began + 100 * took;
+  });
+  return out;
+}
+
+void add_silent_hosts(std::vector<SilentHost> hosts, bool has_details, ProblemReport& out) {
+  if (hosts.empty()) return;
+  std::string message =
+      fmt::format("{} {} sent nothing for more than {}", hosts.size(),
+                  hosts.size() == 1 ? "host has" : "hosts have", to_words(host_silence_max));
+  hosts.resize(has_details ? std::min(hosts.size(), silent_hosts_max) : 0);
+  const char* separator = ": ";
+  for (const SilentHost& one : hosts | std::views::take(4)) {
+    message += fmt::format("{}{} since {}", std::exchange(separator, ", "), one.host,
+                           to_rfc3339(one.since));
+  }
+  out.problems.push_back({std::string(problem_code::hosts_silent), message + ".",
+                          "Run `daymark doctor` on each of them. If a host has left the fleet, "
+                          "run `daymark chip retire --host HOST`."});
+  out.silent_hosts = std::move(hosts);
+}
+
+Outcome<void> add_licence_span(Records& records, ProblemReport& out) {
+  DAYMARK_TRY(const std::vector<IssuedBatch> newest, records.batches({.limit = 1}));
+  if (newest.empty()) return {};
+  DAYMARK_TRY(const auto summary, forecast::load_summary(records, newest.front().place.root));
+  for (const auto& [slot, content] : summary.value_or(forecast::BatchSummary())) {
+    const auto* const licence = std::get_if<entitlement::Licence>(&content);
+    if (licence == nullptr || (out.licences_end && *out.licences_end <= licence->not_after))
+      continue;
+    out.licences_start = licence->not_before;
+    out.licences_end = licence->not_after;
+  }
+  return {};
+}
+
+Outcome<void> add_end_dates(Authority& authority, const ProblemNotes& notes, ProblemReport& out) {
+  const ByteView newest = authority.orders().charters().links().back()->charter.encoded;
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(newest), "charter"));
+  out.charter_end = charter.silence.sunset;
+  if (!notes.certificate_file.empty()) {
+    const auto served = net::inspect_certificate(read_text(notes.certificate_file).value_or(""));
+    if (served) out.certificate_end = served->end;
+  }
+  return add_licence_span(authority.records(), out);
+}
+
 Outcome<void> find_opened_gates(Authority& authority, bool has_details, Problems& out) {
   DAYMARK_TRY(const auto stored, authority.records().documents_of_all(DocumentKind::gate_opening));
   const UnixMillis now = authority.clock().now();
@@ -126,8 +206,13 @@ Outcome<ProblemReport> find_problems(Authority& authority, Audience audience) {
   }
   find_silent_peers(notes, charter.log_policy, problem_code::witness_unreachable, out.problems);
   find_silent_peers(notes, charter.mirror_policy, problem_code::mirror_unreachable, out.problems);
-  if (audience != Audience::hosts)
+  find_refusing_peers(authority, notes, charter, out.problems);
+  if (audience != Audience::hosts) {
     DAYMARK_CHECK(find_opened_gates(authority, has_details, out.problems));
+    DAYMARK_TRY(std::vector<SilentHost> silent, current_silent_hosts(authority, notes));
+    add_silent_hosts(std::move(silent), has_details, out);
+  }
+  DAYMARK_CHECK(add_end_dates(authority, notes, out));
   out.peers_checked = notes.peers_checked;
   out.issues_licences = notes.issues_licences;
   out.tracks_backups = !notes.directory.empty() && audience != Audience::hosts;

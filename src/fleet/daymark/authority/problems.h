@@ -23,9 +23,11 @@ inline constexpr std::string_view batch_waiting = "batch_waiting";
 inline constexpr std::string_view batch_refused = "batch_refused";
 inline constexpr std::string_view batch_geofence = "batch_geofence";
 inline constexpr std::string_view gate_opened = "gate_opened";
-inline constexpr std::array all{log_behind,     witness_unreachable, mirror_unreachable,
-                                terms_invalid,  batch_waiting,       batch_refused,
-                                batch_geofence, gate_opened};
+inline constexpr std::string_view peer_refuses = "peer_refuses";
+inline constexpr std::string_view hosts_silent = "hosts_silent";
+inline constexpr std::array all{
+    log_behind,    witness_unreachable, mirror_unreachable, terms_invalid, batch_waiting,
+    batch_refused, batch_geofence,      gate_opened,        peer_refuses,  hosts_silent};
 }  // namespace problem_code
 
 struct Problem {
@@ -35,6 +37,16 @@ struct Problem {
 
   friend bool operator==(const Problem&, const Problem&) = default;
 };
+
+/// A host that has stopped sending attestations for some of its GPUs.
+struct SilentHost {
+  std::string host;  ///< The name that it reported, or else a GPU's chip ID.
+  UnixMillis since;
+
+  friend bool operator==(const SilentHost&, const SilentHost&) = default;
+};
+
+inline constexpr std::size_t silent_hosts_max = 256;
 
 struct ProblemReport {
   std::vector<Problem> problems;  ///< The most serious comes first.
@@ -46,6 +58,14 @@ struct ProblemReport {
   /// True if `last_backup` is meaningful: the store is a directory and the reader is not a host.
   bool tracks_backups = false;
   std::optional<UnixMillis> last_backup;
+  // The next four are what list_expiries needs. An authority of an earlier release sends none.
+  std::optional<UnixMillis> charter_end =
+      {};  ///< A logged renewal counts during its notice period.
+  std::optional<UnixMillis> certificate_end = {};
+  std::optional<UnixMillis> licences_start = {};  ///< Of the newest batch's shortest licence.
+  std::optional<UnixMillis> licences_end = {};
+  /// At most silent_hosts_max, the longest silent first. Hosts and monitors get none.
+  std::vector<SilentHost> silent_hosts = {};
 
   friend bool operator==(const ProblemReport&, const ProblemReport&) = default;
 };

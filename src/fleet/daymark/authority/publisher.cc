@@ -218,6 +218,12 @@ PeerAnswer Publisher::ask(const net::WitnessPeer& peer, const std::string& check
   return out;
 }
 
+void Publisher::ask_again(const order::Charter& charter, const std::string& url,
+                          const std::string& checkpoint) {
+  for (const net::WitnessPeer& peer : peers_of(charter).value_or(std::vector<net::WitnessPeer>()))
+    if (peer.url == url) static_cast<void>(ask(peer, checkpoint));
+}
+
 /// Whether the peer's clock was right when it cosigned, as far as ours is.
 bool Publisher::is_punctual(const net::WitnessPeer& peer, const std::string& cosigned) const {
   if (peers_.clock == nullptr) return true;

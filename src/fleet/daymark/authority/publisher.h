@@ -91,6 +91,11 @@ class Publisher {
   /// Errors: those of check_cosigned_head, also where a mirror serves such a head.
   [[nodiscard]] Outcome<std::string> cosigned_checkpoint(const order::Charter& charter);
 
+  /// Offers a checkpoint that was already published to the charter's peers at this URL, to learn
+  /// whether they still refuse. Their cosignatures are not used. Safe beside everything else.
+  void ask_again(const order::Charter& charter, const std::string& url,
+                 const std::string& checkpoint);
+
   /// The newest head of this log with a cosignature; empty where there is none.
   [[nodiscard]] Outcome<std::string> cosigned_head() const;
 

@@ -68,7 +68,9 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   const Purpose purpose = call.caller.purpose.value_or(Purpose::host);
   if (purpose != Purpose::host && internal::text_member(document, "as").value_or("") == "host") {
     return refuse(errc::authority_role_denied, call.request->path,
-                  "the join token is for a " + std::string(name_of(purpose)) + ", not a host");
+                  "the join token is for " +
+                      (purpose == Purpose::services ? "" : std::string("a ")) +
+                      std::string(name_of(purpose)) + ", not a host");
   }
   const Grant agent{GrantScope::of_host(purpose), hash, now, call.caller.grant};
   DAYMARK_CHECK(authority.exchange_grant(call.caller.grant, agent));
@@ -116,7 +118,8 @@ Outcome<net::HttpResponse> get_invited(Authority& authority, const RouteCall& ca
     DAYMARK_TRY(const Helper helper, about(open_helper(message), "helper"));
     DAYMARK_TRY(const std::string sponsor, authority.admissions().sponsor_of({}, helper.key.bytes));
     const std::optional<Grant> grant = grants->find(sponsor);
-    if (grant && grant->scope.purpose == purpose_named(name_of(helper.kind))) {
+    const std::optional<Purpose> purpose = grant ? grant->scope.purpose : std::nullopt;
+    if (purpose == Purpose::services || purpose == purpose_named(name_of(helper.kind))) {
       out.push_back(std::move(message));
     }
   }

@@ -1,5 +1,7 @@
 #include <nlohmann/json.hpp>
 
+#include "daymark/authority/expiries.h"
+#include "daymark/authority/key_login.h"
 #include "daymark/authority/problem_finder.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/base/error_table.h"
@@ -70,6 +72,7 @@ Outcome<net::HttpResponse> get_metrics(Authority& authority, const RouteCall& /*
                   .leadership = authority.leadership()};
   for (const Problem& problem : report.problems)
     figures.problems.push_back(problem.code);
+  figures.expiries = metrics_of(list_expiries(report, charter));
   if (report.tracks_backups) figures.last_backup = report.last_backup.value_or(UnixMillis{});
   return net::HttpResponse{.status = 200,
                            .content_type = std::string(openmetrics_type),
@@ -81,7 +84,9 @@ Outcome<net::HttpResponse> get_problems(Authority& authority, const RouteCall& c
   const std::optional<Role> role = call.caller.role;
   Audience audience = Audience::operators;
   if (role == Role::agent) audience = Audience::hosts;
-  if (role == Role::monitor) audience = Audience::monitors;
+  DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
+  if (role == Role::monitor || !caller_may_read(call.caller, charter, order::OrderKind::license))
+    audience = Audience::monitors;
   DAYMARK_TRY(const ProblemReport report, find_problems(authority, audience));
   return net::json_response(200, print_problems(report));
 }

@@ -89,9 +89,13 @@ void put_leaf_record(cbor::Writer& writer, const std::optional<LeafRecord>& reco
   put_leaf_proof(writer, *record);
 }
 
+template <bool WithRoundTrips>
 Outcome<Row> statement_row(Authority& authority, const ChipRecord& chip) {
   DAYMARK_TRY(const auto attestation, authority.chips().attestation(chip.chip));
-  DAYMARK_TRY(const auto rangings, authority.chips().documents(DocumentKind::ranging, chip.chip));
+  std::vector<Byte> rangings = cbor::encode([](cbor::Writer& writer) { writer.open_array(0); });
+  if constexpr (WithRoundTrips) {
+    DAYMARK_TRY(rangings, authority.chips().documents(DocumentKind::ranging, chip.chip));
+  }
   DAYMARK_TRY(const auto leaf, authority.leaves().newest(chip));
   return cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(3);
@@ -142,7 +146,8 @@ Outcome<net::HttpResponse> get_enrolments(Authority& authority, const RouteCall&
 }
 
 Outcome<net::HttpResponse> get_statements(Authority& authority, const RouteCall& call) {
-  return rows_of(authority, call, statement_row);
+  const bool may_locate = call.caller.role != Role::signer;  // See admit_party_as_reader.
+  return rows_of(authority, call, may_locate ? statement_row<true> : statement_row<false>);
 }
 
 }  // namespace daymark::authority::survey

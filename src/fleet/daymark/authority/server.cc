@@ -2,6 +2,7 @@
 
 #include <atomic>
 #include <optional>
+#include <thread>
 #include <utility>
 
 #include <fmt/format.h>
@@ -14,6 +15,7 @@
 #include "daymark/authority/routes.h"
 #include "daymark/authority/service.h"
 #include "daymark/authority/sync/server.h"
+#include "daymark/authority/tls_key.h"
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/authority/work_queue.h"
 #include "daymark/base/file.h"
@@ -43,11 +45,12 @@ Outcome<std::string> origin_of(const order::Charter& charter, const crypto::KeyP
 
 /// How the server reaches its peers. Once it is to stop it asks nobody any more.
 PeerAccess peer_access(const ServerOptions& options, const std::string& origin,
-                       const std::atomic<bool>& stopping, Clock& clock) {
-  const auto ask = [&options, &stopping](const net::WitnessPeer& peer,
-                                         const net::CosignatureRequest& request) {
+                       const std::atomic<bool>& stopping, PeerWatch& watch, Clock& clock) {
+  const auto ask = [&options, &stopping, &watch](const net::WitnessPeer& peer,
+                                                 const net::CosignatureRequest& request) {
     if (stopping) return Outcome<std::string>(refuse(errc::net_closed, peer.url));
-    return net::request_cosignature({options.url_of_peer(peer.url), peer.vkey}, request);
+    return watch.request_cosignature(peer.url, {options.url_of_peer(peer.url), peer.vkey}, request,
+                                     options.witness_interval);
   };
   const auto fetch = [&options, origin](const net::WitnessPeer& peer) {
     return fetch_peer_head(options.url_of_peer(peer.url), origin);
@@ -81,6 +84,7 @@ net::HttpServerOptions listening(const ServerOptions& options) {
   out.tls = options.tls;
   // Mirrors fetch tiles while a publication waits for them: one thread would wait for itself.
   out.threads = server_threads;
+  out.handshake_threads = std::thread::hardware_concurrency();
   out.body_max = largest_body();
   out.connections_max = net::connections_that_fit(options.connections_max);
   return out;
@@ -163,6 +167,8 @@ class ServiceKeeper {
   }
 
   net::HttpResponse handle(const net::HttpRequest& request) {
+    if (request.method == "GET" && request.path == tls_key_path)
+      return answer_tls_key(request, parts_.options.tls.certificate_file, parts_.log.key);
     if (const std::shared_ptr<Running> running = current()) return running->front.handle(request);
     return retry_later(Failure(errc::authority_moving, request.path), seconds(1));
   }
@@ -232,7 +238,7 @@ Outcome<void> run_authority(const ServerOptions& options, Clock& clock) {
                         watch,
                         charter_bytes,
                         {origin, key.sign},
-                        peer_access(options, origin, stopping, clock)},
+                        peer_access(options, origin, stopping, watch, clock)},
                        watch, stopping);
   DAYMARK_CHECK(keeper.open());
   net::HttpServerOptions http = listening(options);

@@ -49,6 +49,10 @@ struct ServerOptions {
   std::function<double(const std::string& model)> peak_of_model = {};
   /// The file of a simulated clock, so that `daymark clock advance` waits for this server.
   std::string clock_file = {};
+  /// Whether the interval between batches grows with the fleet, in place of `issue_every`.
+  bool scales_issue_interval = false;
+  /// The least real time between two requests for a cosignature to the same witness or mirror.
+  Millis witness_interval = {};
 
   [[nodiscard]] std::string url_of_peer(const std::string& listed) const {
     const auto found = peer_urls.find(listed);

@@ -1,5 +1,5 @@
 daymark_library(authority_client
-  SOURCES beacon_receipts.cc enrolled_chips.cc inbox.cc inbox_item.cc proposals.cc
+  SOURCES beacon_receipts.cc disclosures.cc enrolled_chips.cc inbox.cc inbox_item.cc proposals.cc
     amendment.cc charter_history.cc charter_proposal.cc automatic_signer.cc batch_review.cc bundle_collector.cc chip_history.cc drafting.cc findings.cc
     geofence_check.cc geofence_review.cc join_requests.cc transfer.cc usage_statement.cc
     chip_list.cc chip_lookup.cc denial.cc edition_check.cc retirement.cc

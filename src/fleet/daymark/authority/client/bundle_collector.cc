@@ -94,8 +94,14 @@ class BundleCollector {
 
   /// Earlier versions of the authority stored receipts unverified, so invalid ones are skipped.
   Outcome<void> add_round_trips() {
-    DAYMARK_TRY(Documents receipts, fetch_documents("/ranging"));
-    for (std::vector<Byte>& receipt : receipts) {
+    Outcome<Documents> receipts = fetch_documents("/ranging");
+    if (!receipts && receipts.error().detail.contains(sentence(errc::authority_role_denied))) {
+      write_log(LogLevel::warning, "bundle",
+                "the bundle has no location, because you may not read the GPU's round trips");
+      return {};
+    }
+    if (!receipts) return std::unexpected(receipts.error());
+    for (std::vector<Byte>& receipt : *receipts) {
       const Outcome<void> added = builder_.add_verified_ranging(std::move(receipt), chip_);
       if (added) continue;
       write_log(LogLevel::warning, "bundle", "omitted from the bundle: " + describe(added.error()));

@@ -99,9 +99,10 @@ class PostgresGrants final : public GrantSource {
     Grants out;
     if (removed) {
       const std::optional<Grant> former = all.find(*removed);
-      DAYMARK_CHECK(about(all.remove(*removed), *removed));
+      const auto end = added ? &Grants::spend : &Grants::remove;
+      DAYMARK_CHECK(about((all.*end)(*removed), *removed));
       DAYMARK_CHECK(out.add(*former));
-      DAYMARK_CHECK(out.remove(*removed));
+      DAYMARK_CHECK((out.*end)(*removed));
     }
     if (added) {
       DAYMARK_CHECK(about(all.add(*added), added->id()));

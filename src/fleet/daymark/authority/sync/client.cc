@@ -1,11 +1,13 @@
 #include "daymark/authority/sync/client.h"
 
 #include <charconv>
-#include <ctime>
 
 #include "daymark/authority/cbor_lists.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/log.h"
 #include "daymark/cbor/errors.h"
+#include "daymark/net/errors.h"
+#include "daymark/net/retry.h"
 
 namespace daymark::authority::sync {
 
@@ -14,14 +16,14 @@ namespace {
 /// After an outage, every host is back within this time.
 constexpr Millis longest_retry_pause = seconds(20);
 
-/// The header has seconds or a date (RFC 9110 §10.2.3).
-Millis parse_retry_after(const std::string& text, UnixMillis now) {
-  std::uint32_t count = 0;
-  if (std::from_chars(text.data(), text.data() + text.size(), count).ec == std::errc{})
-    return seconds(count);
-  std::tm date{};
-  if (::strptime(text.c_str(), "%a, %d %b %Y %H:%M:%S GMT", &date) == nullptr) return {};
-  return UnixMillis{::timegm(&date) * 1000} - now;
+/// After this time, a wait that was shortened for a proxy is tried at its full length again.
+constexpr Millis shortened_wait_life = days(1);
+
+/// Whether something between the two ends may have given up on a request that was waiting for news.
+bool looks_cut(const Outcome<net::HttpResponse>& http, Millis wait, Millis took) {
+  const bool has_ended =
+      http ? net::is_gateway_error(http->status) : http.error().error.code == errc::net_closed;
+  return has_ended && took >= seconds(1) && took < wait;
 }
 
 UnixMillis collection_in(const net::HttpResponse& response) {
@@ -35,10 +37,9 @@ UnixMillis collection_in(const net::HttpResponse& response) {
 
 Millis retry_pause(unsigned failures, Millis longest, std::string_view retry_after, UnixMillis now,
                    Random& random) {
-  const std::int64_t limit = std::min(std::int64_t{500} << std::min(failures, 16U), longest.value);
+  const std::int64_t limit = net::backoff(failures, longest).value;
   const std::int64_t share = get_big_endian<std::uint16_t>(random.draw<2>());
-  const Millis asked =
-      std::clamp(parse_retry_after(std::string(retry_after), now), Millis{}, hours(1));
+  const Millis asked = net::parse_retry_after(retry_after, now).value_or(Millis{});
   return asked + Millis{limit - limit * 3 / 4 * share / UINT16_MAX};
 }
 
@@ -202,11 +203,34 @@ void Client::run(const std::stop_token& stop) {
   }
 }
 
+Millis Client::next_wait() {
+  if (mailbox_.has_changes() || cut_after_) return {};
+  const bool is_shortened = clock_.tick() < shortened_until_;
+  return is_shortened ? shortened_wait_ : options_.wait;
+}
+
+/// Returns true if the request should be repeated at once. If that succeeds, the authority never
+/// went away, so a proxy has a timeout that later requests must stay below.
+bool Client::note_cut(const Outcome<net::HttpResponse>& http, Millis wait, Millis took) {
+  const std::optional<Millis> before = std::exchange(cut_after_, std::nullopt);
+  if (looks_cut(http, wait, took)) {
+    cut_after_ = took;
+    return true;
+  }
+  if (!before || !http || http->status != 200) return false;
+  shortened_wait_ = Millis{before->value * 4 / 5};
+  shortened_until_ = clock_.tick() + shortened_wait_life;
+  write_log(LogLevel::info, "host",
+            "a proxy ended an idle request, so requests now wait for at most " +
+                to_words(std::max(shortened_wait_, seconds(1))));
+  return false;
+}
+
 /// Sends one request, and returns the pause before the next.
 Millis Client::exchange(net::HttpConnection& connection) {
   const std::uint64_t round = rounds_ended_;
   const std::uint64_t flushes = flushes_requested_;
-  const Millis wait = mailbox_.has_changes() || flushes > flushes_done_ ? Millis{} : options_.wait;
+  const Millis wait = flushes > flushes_done_ ? Millis{} : next_wait();
   Request request = mailbox_.next_request();
   request.wait = wait;
   hurry_ = wait.value > 0 ? std::stop_source() : std::stop_source(std::nostopstate);
@@ -227,6 +251,7 @@ Millis Client::exchange(net::HttpConnection& connection) {
   const UnixMillis now = clock_.now();
   const Millis took = clock_.tick() - sent;
   mutex_.lock();
+  if (note_cut(http, wait, took)) return {};
   rounds_answered_ = round;
   flushes_done_ = flushes;
   if (response) {
@@ -254,6 +279,7 @@ Outcome<Response> Client::response_in(const Outcome<net::HttpResponse>& http,
                                       const Request& request) const {
   if (!http) return std::unexpected(http.error());
   const std::string url = authority_.url() + "/sync";
+  if (http->content_type.starts_with("text/html")) DAYMARK_CHECK(checked_body(*http, url));
   if (http->status != 200) return refuse(errc::authority_refused, url, error_sentence(http->body));
   DAYMARK_TRY(Response out, about(parse_response(bytes_of(http->body)), url));
   if (out.verdicts.size() != request.statements.size()) return refuse(errc::cbor_length, url);

@@ -79,6 +79,9 @@ class Client final : public ChipServices {
   [[nodiscard]] Outcome<T> outcome_of(Result<T> result) const DAYMARK_REQUIRES(mutex_);
 
   void run(const std::stop_token& stop);
+  [[nodiscard]] Millis next_wait() DAYMARK_REQUIRES(mutex_);
+  [[nodiscard]] bool note_cut(const Outcome<net::HttpResponse>& http, Millis wait, Millis took)
+      DAYMARK_REQUIRES(mutex_);
   [[nodiscard]] Millis exchange(net::HttpConnection& connection) DAYMARK_REQUIRES(mutex_);
   [[nodiscard]] Outcome<Response> response_in(const Outcome<net::HttpResponse>& http,
                                               const Request& request) const;
@@ -104,6 +107,10 @@ class Client final : public ChipServices {
   Outcome<void> state_ DAYMARK_GUARDED_BY(mutex_);
   std::optional<UnixMillis> collection_ DAYMARK_GUARDED_BY(mutex_);
   unsigned failures_ DAYMARK_GUARDED_BY(mutex_) = 0;
+  /// How long the previous request had waited, if it seems to have been cut.
+  std::optional<Millis> cut_after_ DAYMARK_GUARDED_BY(mutex_);
+  Millis shortened_wait_ DAYMARK_GUARDED_BY(mutex_);
+  TickMillis shortened_until_ DAYMARK_GUARDED_BY(mutex_);
   std::stop_source hurry_ DAYMARK_GUARDED_BY(mutex_);
   std::jthread thread_;
 };

@@ -1,5 +1,7 @@
 #include "daymark/authority/sync/server.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "daymark/authority/error_status.h"
@@ -20,13 +22,22 @@ constexpr Millis refresh_period = seconds(5);
 /// Bounds the size of a query, and lets the first responses leave while the rest are made.
 constexpr std::size_t hosts_at_once = 256;
 
-/// Beacon receipts and usage summaries cost the most to verify, and no GPU waits for them. The host
-/// sends them again.
+/// Beacon receipts and usage summaries cost the most to verify, and no GPU waits for them. A host
+/// that also asks for licences is coming back from an outage, and those go before its attestations
+/// and names too. The host sends all of them again.
 void postpone_costly(std::span<Submission> submissions) {
+  const bool renews = std::ranges::count(submissions, Kind::renewal, &Submission::kind) != 0;
   for (Submission& one : submissions) {
-    if (one.kind == Kind::ranging || one.kind == Kind::summary)
-      one.stored = refuse(errc::authority_rate, "/sync");
+    const bool is_costly = one.kind == Kind::ranging || one.kind == Kind::summary;
+    const bool can_wait = renews && (one.kind == Kind::attestation || one.kind == Kind::name);
+    if (is_costly || can_wait) one.stored = refuse(errc::authority_rate, "/sync");
   }
+}
+
+/// The statements that the writer has work with.
+std::size_t load_of(std::span<const Submission> submissions) {
+  return static_cast<std::size_t>(std::ranges::count_if(
+      submissions, [](const Submission& one) { return one.stored.has_value(); }));
 }
 
 }  // namespace
@@ -40,6 +51,7 @@ class Server::Core {
     net::HttpReply reply;
     std::stop_token hurry;
     std::vector<Submission> submissions;
+    std::size_t load = 0;  ///< Its share of `backlog_`.
     TickMillis deadline;
     std::optional<UnixMillis> collection;  ///< NewsReader::collection() when it began to wait.
     std::optional<std::stop_callback<std::function<void()>>> on_hurry;
@@ -148,13 +160,14 @@ class Server::Core {
       return finish(call, retry_later(Failure(errc::authority_busy, "/sync"), seconds(2)));
     call->submissions = submissions_of(call->request, call->caller);
     if (backlog_ > backlog_with_round_trips_max) postpone_costly(call->submissions);
-    backlog_ += call->submissions.size();
+    call->load = load_of(call->submissions);
+    backlog_ += call->load;
     authority_.statements().store_then(
         call->submissions, [events = events_, call] { events->push({Event::Type::stored, call}); });
   }
 
   void note_stored(const CallPointer& call, Calls& due) {
-    backlog_ -= call->submissions.size();
+    backlog_ -= call->load;
     Outcome<std::vector<Verdict>> verdicts = verdicts_of(call->submissions);
     write_failures_.note(verdicts);
     if (!verdicts) return fail_with(call, verdicts.error());
