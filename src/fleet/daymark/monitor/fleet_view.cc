@@ -105,15 +105,35 @@ const order::Charter& FleetView::charter() const {
   return (*newest)->charter;
 }
 
+std::vector<const order::Charter*> FleetView::charters() const {
+  std::vector<const order::Charter*> out;
+  for (const auto& held : facts_->held)
+    out.push_back(&held->charter);
+  std::ranges::stable_sort(out, std::ranges::greater{}, &order::Charter::revision);
+  return out;
+}
+
+/// No content is fetched for an order that the key should have opened, which is a finding. Nor is
+/// it for enrolments and batches, of which there are many and which name nothing that is reported.
 Result<order::OpenedContent> FleetView::opened(const order::Order& order) const {
-  if (!facts_->following.key) return fail(errc::seal_not_opened);
-  return order::open_content(order, *facts_->following.key);
+  const Following& following = facts_->following;
+  Result<order::OpenedContent> out =
+      following.key ? order::open_content(order, *following.key) : fail(errc::seal_not_opened);
+  const order::Charter* const charter = charter_of(order);
+  const bool is_routine = order.kind == OrderKind::enrol || order.kind == OrderKind::license;
+  if (out || !following.disclose || is_routine || charter == nullptr || must_open(order, *charter))
+    return out;
+  std::optional<order::OpenedContent> disclosed = following.disclose(order);
+  return disclosed ? Result<order::OpenedContent>(*std::move(disclosed)) : out;
 }
 
 bool FleetView::learn(const SeenEntry& entry) {
   const Result<order::SignedOrder> read = order::parse_signed_order(entry.bytes);
-  if (!read || read->order.kind != OrderKind::amend) return false;
+  if (!read) return false;
   const order::Charter* const charter = charter_of(read->order);
+  if (charter != nullptr)
+    facts_->revision_in_use = std::max(facts_->revision_in_use, charter->revision);
+  if (read->order.kind != OrderKind::amend) return false;
   const Result<order::OpenedContent> content = opened(read->order);
   if (charter == nullptr || !content) return false;
   if (!judge_order(*read, *charter, span_of(entry, read->order), &*content)) return false;
@@ -248,14 +268,18 @@ std::optional<Alarm> FleetView::name_targets(const AlarmOrder& about, const orde
                                              const order::OpenedContent* opened) const {
   if (order.kind == OrderKind::license) return std::nullopt;
   if (order.has_prev) return alarm_about(errc::monitor_names_fleet, about);
-  const std::vector<ChipId>& chips = facts_->following.chips;
-  if (chips.empty()) return std::nullopt;
+  const Following& following = facts_->following;
+  const std::vector<ChipId>& chips = following.chips;
+  if (chips.empty() && !following.all_chips) return std::nullopt;
+  // An enrolment restricts nobody, and one from before a party had its key stays sealed.
+  const bool is_before_key = opened == nullptr && following.disclose != nullptr;
+  if (order.kind == OrderKind::enrol && (following.all_chips || is_before_key)) return std::nullopt;
   if (opened == nullptr) {
     return alarm_about(errc::monitor_sealed, about, fmt::format("up to {} GPUs", order.count));
   }
   AlarmOrder naming = about;
   for (const ChipId& chip : named_in(order.kind, opened->content)) {
-    if (std::ranges::find(chips, chip) != chips.end()) {
+    if (following.all_chips || std::ranges::find(chips, chip) != chips.end()) {
       naming.chips.push_back(chip);
     }
   }

@@ -1,6 +1,7 @@
 // What the entries of a public log say about one fleet, judged one after another.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -22,6 +23,10 @@ namespace daymark::monitor {
 struct Following {
   std::vector<ChipId> chips;                     ///< none: only what binds the fleet is told
   std::optional<crypto::ExchangeSecretKey> key;  ///< opens what is sealed to its holder
+  bool all_chips = false;                        ///< Follows every GPU, but not its enrolment.
+  /// Optional. It is asked for an order that `key` does not open, which is the case after a party
+  /// has replaced its key. The result must match the order's commitment.
+  std::function<std::optional<order::OpenedContent>(const order::Order&)> disclose = {};
 };
 
 /// One entry of the verified log.
@@ -77,6 +82,18 @@ class FleetView {
   /// The newest charter that the logs brought, and the monitor could open.
   [[nodiscard]] const order::Charter& charter() const;
 
+  /// All charters that it knows, the newest first.
+  [[nodiscard]] std::vector<const order::Charter*> charters() const;
+
+  /// The highest revision that an order which was passed to `learn` is made under. The charters
+  /// before it are certainly no longer in force.
+  [[nodiscard]] std::uint32_t revision_in_use() const { return facts_->revision_in_use; }
+
+  /// The newest lawful batch of licences in this log, or null.
+  [[nodiscard]] const SeenBatch* newest_batch() const {
+    return batches_.empty() ? nullptr : &batches_.back();
+  }
+
   /// Key of a chip whose enrolment could be opened.
   [[nodiscard]] std::optional<crypto::PublicKey> key_of(const ChipId& chip) const;
 
@@ -100,6 +117,7 @@ class FleetView {
     std::map<Digest, SeenFinding> findings;
     std::set<ChipId> released;
     bool released_sealed = false;  ///< a release did not open: it may be any chip's
+    std::uint32_t revision_in_use = 0;
   };
 
   explicit FleetView(std::shared_ptr<Facts> facts) : facts_(std::move(facts)) {}

@@ -89,6 +89,14 @@ Result<KnownHead> HeadBook::authenticate(const std::string& text, const std::str
   return out;
 }
 
+void HeadBook::reauthenticate(
+    const std::function<Result<KnownHead>(const KnownHead&)>& authenticate) {
+  for (KnownHead& head : heads_) {
+    if (head.witnessed_at) continue;
+    if (Result<KnownHead> again = authenticate(head)) head = *std::move(again);
+  }
+}
+
 bool HeadBook::contains(const tlog::TreeHead& head) const {
   return std::ranges::find(heads_, head, &KnownHead::head) != heads_.end();
 }

@@ -1,6 +1,7 @@
 // Every head of a log that a monitor has seen, from whatever source, compared with all others.
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -50,6 +51,9 @@ class HeadBook {
   /// Compares the heads that were too large before with a tree that has grown: each pair of heads
   /// that lie within the tree is consistent exactly if both are heads of it.
   [[nodiscard]] std::vector<Alarm> compare(const tlog::Tree& tree, TreeSize before);
+
+  /// Lets `authenticate` judge each head without a quorum again, after a charter has become known.
+  void reauthenticate(const std::function<Result<KnownHead>(const KnownHead&)>& authenticate);
 
   /// The newest head beyond `size`, if there is one.
   [[nodiscard]] const KnownHead* beyond(TreeSize size) const;

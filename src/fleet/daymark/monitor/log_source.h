@@ -33,13 +33,13 @@ class LogSource {
 /// Over HTTP, bounded by `limits`.
 class HttpLogSource final : public LogSource {
  public:
-  explicit HttpLogSource(std::string url, net::HttpLimits limits = {})
-      : url_(std::move(url)), limits_(limits) {}
+  explicit HttpLogSource(std::string url, net::HttpLimits limits = {}, net::TlsTrust trust = {})
+      : url_(std::move(url)), limits_(limits), trust_(std::move(trust)) {}
 
   [[nodiscard]] const std::string& name() const override { return url_; }
 
   [[nodiscard]] Outcome<std::string> checkpoint() override {
-    return net::fetch_checkpoint(url_, limits_);
+    return net::fetch_checkpoint(url_, limits_, trust_);
   }
 
   void wait(Millis span) override {
@@ -47,12 +47,13 @@ class HttpLogSource final : public LogSource {
   }
 
   [[nodiscard]] Outcome<std::vector<std::vector<Byte>>> entries(net::EntryRange range) override {
-    return net::fetch_entries(url_, range, limits_);
+    return net::fetch_entries(url_, range, limits_, trust_);
   }
 
  private:
   std::string url_;
   net::HttpLimits limits_;
+  net::TlsTrust trust_;
 };
 
 }  // namespace daymark::monitor

@@ -1,7 +1,9 @@
 #include "daymark/monitor/log_watcher.h"
 
+#include <algorithm>
 #include <memory>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/governor/documents.h"
@@ -27,16 +29,19 @@ Outcome<LogName> find_main_log(const MonitorOptions& main, const WatcherOptions&
   out.origin = key.name;
   out.vkey = tlog::format_vkey(key.name, key.type, key.key);
   out.url = options.log_urls.empty() ? std::string(policy.log_url(0)) : options.log_urls.front();
+  if (out.url.empty()) out.url = options.default_url;
   return out;
 }
 
 Outcome<FollowedLog> open_followed_log(const std::string& directory, const LogName& log,
-                                       MonitorOptions options, Clock& clock) {
+                                       MonitorOptions options, const net::TlsTrust& trust,
+                                       Clock& clock) {
   DAYMARK_TRY(Memory memory, Memory::open(directory, log.vkey));
   options.origin = log.origin;
   FollowedLog out{log.origin, {}, {}};
   DAYMARK_TRY(out.monitor, Monitor::open(std::move(memory), std::move(options), clock));
-  if (!log.url.empty()) out.source = std::make_unique<HttpLogSource>(log.url);
+  if (!log.url.empty())
+    out.source = std::make_unique<HttpLogSource>(log.url, net::HttpLimits{}, trust);
   return out;
 }
 
@@ -44,8 +49,12 @@ Outcome<FollowedLog> open_followed_log(const std::string& directory, const LogNa
 
 Outcome<LogWatcher> LogWatcher::open(WatcherOptions options, MonitorOptions main, Clock& clock) {
   DAYMARK_TRY(const LogName log, find_main_log(main, options));
+  if (log.url.empty() && options.heads.empty()) {
+    return refuse(errc::usage_wrong, "--log-url",
+                  "Specify the URL of the authority or of a mirror, or run `daymark login` first.");
+  }
   DAYMARK_TRY(FollowedLog followed,
-              open_followed_log(options.directory, log, std::move(main), clock));
+              open_followed_log(options.directory, log, std::move(main), options.trust, clock));
   return LogWatcher(std::move(options), std::move(followed), clock);
 }
 
@@ -75,7 +84,8 @@ Outcome<bool> LogWatcher::add_new_logs() {
     options.beside = &logs_.first();
     const Digest name = crypto::sha256(bytes_of(log.origin));
     const std::string directory = options_.directory + "/log-" + to_hex(ByteView(name).first(4));
-    DAYMARK_TRY(FollowedLog opened, open_followed_log(directory, log, std::move(options), clock_));
+    DAYMARK_TRY(FollowedLog opened,
+                open_followed_log(directory, log, std::move(options), {}, clock_));
     logs_.add(std::move(opened));
     added = true;
   }
@@ -85,11 +95,17 @@ Outcome<bool> LogWatcher::add_new_logs() {
 Outcome<void> LogWatcher::check_logs() {
   std::vector<std::unique_ptr<HttpLogSource>> mirrors;
   std::vector<LogSource*> sources;
-  for (const std::string& url : logs_.first().mirror_urls()) {
+  std::vector<std::string> urls = logs_.first().mirror_urls();
+  for (const std::string& url : options_.mirror_urls)
+    if (head().size.value == 0 && std::ranges::count(urls, url) == 0) urls.push_back(url);
+  for (const std::string& url : urls) {
     mirrors.push_back(std::make_unique<HttpLogSource>(url));
     sources.push_back(mirrors.back().get());
   }
-  return logs_.look(sources);
+  DAYMARK_CHECK(logs_.look(sources));
+  // A server may publish a head, and then fail while its entries are fetched.
+  const bool is_behind = !main().is_up_to_date() && !unreachable().empty();
+  return is_behind ? std::unexpected(unreachable().back()) : Outcome<void>{};
 }
 
 Outcome<void> LogWatcher::check_documents() {

@@ -18,13 +18,18 @@ struct WatcherOptions {
   std::vector<std::string> heads;
   std::vector<std::string> attestations;
   std::vector<std::string> leaves;
+  std::string default_url = {};  ///< The main log's, if neither `log_urls` nor the charter has one.
+  net::TlsTrust trust = {};      ///< For the main log.
+  /// Mirrors to read while the charter that names them is not known yet.
+  std::vector<std::string> mirror_urls = {};
 };
 
 /// Not thread-safe.
 class LogWatcher {
  public:
   /// `main` configures the monitor of the main log, and `clock` must outlive the watcher.
-  /// Errors: those of parse_charter, tlog::Policy::parse, Memory::open and Monitor::open.
+  /// Errors: errc::usage_wrong if there is nothing to read; those of parse_charter,
+  /// tlog::Policy::parse, Memory::open and Monitor::open.
   [[nodiscard]] static Outcome<LogWatcher> open(WatcherOptions options, MonitorOptions main,
                                                 Clock& clock);
 
@@ -39,6 +44,8 @@ class LogWatcher {
 
   /// The verified head of the main log.
   [[nodiscard]] tlog::TreeHead head() const { return logs_.first().head(); }
+
+  [[nodiscard]] const Monitor& main() const { return logs_.first(); }
 
  private:
   LogWatcher(WatcherOptions options, FollowedLog main, Clock& clock)

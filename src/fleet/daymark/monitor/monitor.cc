@@ -1,9 +1,11 @@
 #include "daymark/monitor/monitor.h"
 
 #include <algorithm>
+#include <limits>
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/governor/documents.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/net/errors.h"
@@ -18,8 +20,26 @@ namespace {
 /// Errors that say nothing of what a place holds.
 bool is_silence(const Failure& failure) {
   const Errc code = failure.error.code;
+  const bool is_server_down = code == errc::net_status && failure.detail.starts_with("50") &&
+                              !failure.detail.starts_with("500");
   return code == errc::net_unreachable || code == errc::net_timeout || code == errc::net_closed ||
-         net::is_proxy_error(code);
+         entry_of(code).name.starts_with("net_tls_") || is_server_down || net::is_proxy_error(code);
+}
+
+bool has_all_cosignatures(const Result<KnownHead>& head) {
+  return head && (head->head.size.value == 0 || (head->witnessed_at && head->mirrored));
+}
+
+Result<KnownHead> authenticate_under(const order::Charter& charter, const std::string& note,
+                                     const std::string& source) {
+  DAYMARK_TRY(const tlog::Policy witnesses, tlog::Policy::parse(charter.log_policy));
+  DAYMARK_TRY(const tlog::Policy mirrors, tlog::Policy::parse(charter.mirror_policy));
+  return HeadBook({&witnesses, &mirrors}).authenticate(note, source);
+}
+
+bool is_order_of_kind(ByteView entry, order::OrderKind kind) {
+  const Result<order::SignedOrder> read = order::parse_signed_order(entry);
+  return read && read->order.kind == kind;
 }
 
 Alarm withheld(const KnownHead& head, const std::string& source, std::string detail) {
@@ -43,6 +63,7 @@ Outcome<std::unique_ptr<Monitor>> Monitor::open(Memory memory, MonitorOptions op
                                                 Clock& clock) {
   std::unique_ptr<Monitor> out(new Monitor(std::move(memory), clock));
   out->origin_ = std::move(options.origin);
+  out->on_alarm_ = options.beside != nullptr ? options.beside->on_alarm_ : options.on_alarm;
   if (options.beside != nullptr && options.beside->fleet_) {
     out->fleet_ = std::make_unique<FleetView>(FleetView::beside(*options.beside->fleet_));
   } else if (!options.charter.empty()) {
@@ -86,8 +107,47 @@ Outcome<void> Monitor::recall() {
     auto head = book_.authenticate(note, "a head seen before");
     if (head) DAYMARK_CHECK(raise_all(book_.add(*std::move(head), tree_)));
   }
-  static_cast<void>(learn());
+  return follow_amendments();
+}
+
+/// The witnesses of a charter that has just become known may have cosigned the heads, whose times
+/// the next amendment needs.
+Outcome<void> Monitor::follow_amendments() {
+  while (learn())
+    book_.reauthenticate(
+        [&](const KnownHead& head) { return authenticate(head.text, head.source); });
   return set_policies();
+}
+
+/// A head keeps the cosignatures of the charter that was in force when it was made. The best result
+/// under the charters from `first_revision` on counts.
+Result<KnownHead> Monitor::authenticate(const std::string& note, const std::string& source,
+                                        std::uint32_t first_revision) const {
+  Result<KnownHead> out = book_.authenticate(note, source);
+  if (!fleet_) return out;
+  for (const order::Charter* const charter : fleet_->charters()) {
+    if (has_all_cosignatures(out) || charter->revision < first_revision) break;
+    Result<KnownHead> other = authenticate_under(*charter, note, source);
+    if (has_all_cosignatures(other) || (other && !out)) out = std::move(other);
+  }
+  return out;
+}
+
+bool Monitor::has_quorum(const std::string& note) const {
+  return has_all_cosignatures(authenticate(note, {}, fleet_ ? fleet_->revision_in_use() : 0));
+}
+
+bool Monitor::is_mirror(const std::string& url) const {
+  return std::ranges::any_of(mirror_urls(), [&](const std::string& mirror) {
+    return trim_right(mirror, "/") == trim_right(url, "/");
+  });
+}
+
+/// Finding an entry's time takes a pass over all heads, which a fleet has many thousands of.
+SeenEntry Monitor::fresh_entry(std::size_t position, bool needs_time) const {
+  const LeafIndex index{tree_.size().value - fresh_.size() + position};
+  constexpr LoggedSpan unknown{{0}, {std::numeric_limits<std::int64_t>::max()}};
+  return {index, fresh_[position], needs_time ? book_.logged(index, tree_) : unknown, {}};
 }
 
 std::vector<Alarm> Monitor::take_alarms() {
@@ -95,8 +155,10 @@ std::vector<Alarm> Monitor::take_alarms() {
 }
 
 Outcome<void> Monitor::raise(Alarm alarm) {
-  if (!said_.insert(identity_of(alarm)).second) return {};
+  if (said_.contains(identity_of(alarm))) return {};
+  if (on_alarm_) DAYMARK_CHECK(on_alarm_(alarm));
   DAYMARK_CHECK(memory_.add_alarm(to_json(alarm, clock_.now())));
+  said_.insert(identity_of(alarm));
   alarms_.push_back(std::move(alarm));
   return {};
 }
@@ -119,23 +181,26 @@ bool Monitor::follows(const KnownHead& head) const {
 }
 
 Outcome<void> Monitor::hear(const std::string& note, const std::string& source) {
-  DAYMARK_TRY(KnownHead head, about(book_.authenticate(note, source), source));
+  DAYMARK_TRY(KnownHead head, about(authenticate(note, source), source));
   return follows(head) ? add_head(std::move(head)) : Outcome<void>{};
 }
 
-Outcome<void> Monitor::hear_published(const std::string& note, const std::string& source,
-                                      bool log_itself) {
-  Result<KnownHead> head = book_.authenticate(note, source);
+Outcome<void> Monitor::hear_published(const std::string& note, const std::string& source) {
+  Result<KnownHead> head = authenticate(note, source);
   if (!head) return raise({head.error().code, source});
   if (!follows(*head)) return {};
-  if (log_itself) DAYMARK_CHECK(check_shown(*head));
+  published_ = std::max(published_.value_or(TreeSize{}), head->head.size);
   return add_head(*std::move(head));
 }
 
-/// What the log publishes must be cosigned, and never older than what it published before.
-Outcome<void> Monitor::check_shown(const KnownHead& head) {
-  const bool empty = head.head.size.value == 0;
-  if (!empty && (!head.witnessed_at || !head.mirrored)) {
+/// What the log publishes must be cosigned, and never older than what it published before. A mirror
+/// has only its own cosignature, and may lag.
+Outcome<void> Monitor::check_shown(const std::string& note, const std::string& source) {
+  const Result<KnownHead> known =
+      authenticate(note, source, fleet_ ? fleet_->revision_in_use() : 0);
+  if (!known || !follows(*known) || (is_mirror(source) && !has_quorum(note))) return {};
+  const KnownHead& head = *known;
+  if (!has_all_cosignatures(known)) {
     Alarm alarm(errc::monitor_quorum, head.source);
     alarm.cause = head.witnessed_at ? errc::proof_mirrors : errc::proof_quorum;
     alarm.detail = fmt::format("size {}", head.head.size.value);
@@ -167,10 +232,7 @@ Outcome<std::string> Monitor::published_head(LogSource& log) const {
   constexpr Millis between{200};
   Outcome<std::string> out = log.checkpoint();
   for (int i = 1; i < looks && out; ++i) {
-    const Result<KnownHead> head = book_.authenticate(*out, log.name());
-    const bool waits =
-        head && head->head.size.value != 0 && !(head->witnessed_at && head->mirrored);
-    if (!waits) break;
+    if (has_quorum(*out) || is_mirror(log.name()) || !authenticate(*out, log.name())) break;
     log.wait(between);
     out = log.checkpoint();
   }
@@ -179,15 +241,18 @@ Outcome<std::string> Monitor::published_head(LogSource& log) const {
 
 Outcome<void> Monitor::fetch(LogSource& log, std::span<LogSource* const> mirrors) {
   unheard_.clear();
+  published_.reset();
   const Outcome<std::string> published = published_head(log);
-  if (published) DAYMARK_CHECK(hear_published(*published, log.name(), true));
+  if (published) DAYMARK_CHECK(hear_published(*published, log.name()));
   for (LogSource* const mirror : mirrors) {
     const Outcome<std::string> kept = mirror->checkpoint();
     if (!kept) unheard_.push_back(kept.error());
-    if (kept) DAYMARK_CHECK(hear_published(*kept, mirror->name(), false));
+    if (kept) DAYMARK_CHECK(hear_published(*kept, mirror->name()));
   }
   DAYMARK_CHECK(catch_up(log, mirrors));
-  return published ? Outcome<void>{} : std::unexpected(published.error());
+  // The head may be cosigned under a charter that only the new entries bring.
+  DAYMARK_CHECK(follow_amendments());
+  return published ? check_shown(*published, log.name()) : std::unexpected(published.error());
 }
 
 /// Takes over the largest head first: if the heads tell one history, the others lie within it.
@@ -263,10 +328,9 @@ Outcome<Monitor::Serving> Monitor::take_from(LogSource& source, const KnownHead&
 
 bool Monitor::learn() {
   bool out = false;
-  const std::uint64_t first = tree_.size().value - fresh_.size();
-  for (std::uint64_t i = 0; fleet_ && i < fresh_.size(); ++i) {
-    const LeafIndex index{first + i};
-    if (fleet_->learn({index, fresh_[i], book_.logged(index, tree_), {}})) out = true;
+  for (std::size_t i = 0; fleet_ && i < fresh_.size(); ++i) {
+    const bool amends = is_order_of_kind(fresh_[i], order::OrderKind::amend);
+    if (fleet_->learn(fresh_entry(i, amends))) out = true;
   }
   return out;
 }
@@ -276,9 +340,10 @@ Outcome<void> Monitor::examine() {
   if (fresh_.empty()) return {};
   const std::uint64_t first = tree_.size().value - fresh_.size();
   for (std::uint64_t i = 0; fleet_ && i < fresh_.size(); ++i) {
-    const LeafIndex index{first + i};
-    std::vector<Alarm> found = fleet_->take({index, fresh_[i], book_.logged(index, tree_), {}});
-    if (index.value >= examined_) DAYMARK_CHECK(raise_all(std::move(found)));
+    const bool is_new = first + i >= examined_;
+    const bool needs_time = is_new || !is_order_of_kind(fresh_[i], order::OrderKind::license);
+    std::vector<Alarm> found = fleet_->take(fresh_entry(i, needs_time));
+    if (is_new) DAYMARK_CHECK(raise_all(std::move(found)));
   }
   fresh_.clear();
   DAYMARK_CHECK(set_policies());
@@ -344,10 +409,19 @@ std::vector<LogName> Monitor::logs() const {
 
 std::vector<std::string> Monitor::mirror_urls() const {
   std::vector<std::string> out;
-  for (std::size_t i = 0; i < mirrors_.member_count(); ++i) {
-    if (!mirrors_.witness_url(i).empty()) out.emplace_back(mirrors_.witness_url(i));
+  if (!fleet_) return out;
+  for (const order::Charter* const charter : fleet_->charters()) {
+    if (charter->revision >= fleet_->revision_in_use()) add_mirror_urls(*charter, out);
   }
   return out;
+}
+
+void add_mirror_urls(const order::Charter& charter, std::vector<std::string>& out) {
+  const Result<tlog::Policy> mirrors = tlog::Policy::parse(charter.mirror_policy);
+  for (std::size_t i = 0; mirrors && i < mirrors->member_count(); ++i) {
+    const std::string_view url = mirrors->witness_url(i);
+    if (!url.empty() && std::ranges::count(out, url) == 0) out.emplace_back(url);
+  }
 }
 
 }  // namespace daymark::monitor

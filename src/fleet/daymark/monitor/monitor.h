@@ -7,6 +7,7 @@
 //   for (const Alarm& alarm : monitor->take_alarms()) …
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <set>
@@ -33,6 +34,9 @@ struct MonitorOptions {
   std::string origin;  ///< of the log, where charter or policy name several; empty: the only one
   /// Follows another log of the same fleet: its charter and following stand for these.
   const Monitor* beside = nullptr;
+  /// Optional. It gets each alarm before the entry counts as examined, so a crash loses none that
+  /// it has stored. Its error ends the round.
+  std::function<Outcome<void>(const Alarm&)> on_alarm = {};
 };
 
 /// A log as a policy names it.
@@ -41,6 +45,9 @@ struct LogName {
   std::string vkey;
   std::string url;  ///< may be empty
 };
+
+/// Appends the URLs of the charter's mirrors that `out` does not have yet.
+void add_mirror_urls(const order::Charter& charter, std::vector<std::string>& out);
 
 /// Alarms are kept in the memory before they are handed out; one that lasts is told once by each
 /// monitor object. Not thread-safe.
@@ -94,8 +101,14 @@ class Monitor {
   /// The logs that the newest charter or the policy names, each origin once.
   [[nodiscard]] std::vector<LogName> logs() const;
 
-  /// URLs of the mirrors that the charter names.
+  /// URLs of the mirrors of each charter that may be in force.
   [[nodiscard]] std::vector<std::string> mirror_urls() const;
+
+  /// Whether the last round got a head from the log or a mirror, and has all entries up to it.
+  [[nodiscard]] bool is_up_to_date() const { return published_ && *published_ <= tree_.size(); }
+
+  /// What the log says about the fleet. It is null under a policy alone.
+  [[nodiscard]] const FleetView* fleet() const { return fleet_.get(); }
 
  private:
   /// How a place stands to the entries of a head.
@@ -105,13 +118,18 @@ class Monitor {
 
   [[nodiscard]] Outcome<void> set_policies();
   [[nodiscard]] Outcome<void> recall();
+  [[nodiscard]] Outcome<void> follow_amendments();
+  [[nodiscard]] Result<KnownHead> authenticate(const std::string& note, const std::string& source,
+                                               std::uint32_t first_revision = 0) const;
+  [[nodiscard]] bool has_quorum(const std::string& note) const;
+  [[nodiscard]] bool is_mirror(const std::string& url) const;
+  [[nodiscard]] SeenEntry fresh_entry(std::size_t position, bool needs_time) const;
   [[nodiscard]] Outcome<void> raise(Alarm alarm);
   [[nodiscard]] Outcome<void> raise_all(std::vector<Alarm> alarms);
   [[nodiscard]] Outcome<void> add_head(KnownHead head);
-  [[nodiscard]] Outcome<void> hear_published(const std::string& note, const std::string& source,
-                                             bool log_itself);
+  [[nodiscard]] Outcome<void> hear_published(const std::string& note, const std::string& source);
   [[nodiscard]] Outcome<std::string> published_head(LogSource& log) const;
-  [[nodiscard]] Outcome<void> check_shown(const KnownHead& head);
+  [[nodiscard]] Outcome<void> check_shown(const std::string& note, const std::string& source);
   [[nodiscard]] Outcome<void> catch_up(LogSource& log, std::span<LogSource* const> mirrors);
   [[nodiscard]] Outcome<void> pursue(const KnownHead& head, LogSource& log,
                                      std::span<LogSource* const> mirrors);
@@ -134,6 +152,8 @@ class Monitor {
   std::set<std::string> said_;
   std::set<std::string> refuted_;  ///< heads that are known not to continue the tree
   std::vector<Failure> unheard_;
+  std::optional<TreeSize> published_;  ///< The largest head of the last round.
+  std::function<Outcome<void>(const Alarm&)> on_alarm_;
 };
 
 }  // namespace daymark::monitor
