@@ -14,6 +14,16 @@ namespace daymark::crypto {
 
 namespace {
 
+/// A host name with a path, such as "example.org/fleet".
+bool is_origin(std::string_view name) {
+  constexpr std::size_t size_max = 100;
+  const std::size_t slash = name.find('/');
+  const auto is_allowed = [](char c) { return c == '/' || c == '_' || is_name({&c, 1}); };
+  return slash != std::string_view::npos && name.substr(0, slash).contains('.') &&
+         name.size() <= size_max && !name.starts_with('.') && !name.ends_with('/') &&
+         !name.contains("..") && !name.contains("//") && std::ranges::all_of(name, is_allowed);
+}
+
 constexpr std::string_view secret_header = "daymark-secret-key v1";
 constexpr std::string_view opening_header = "daymark-opening-key v1";
 constexpr std::string_view public_header = "daymark-public-key v1";
@@ -42,7 +52,8 @@ Result<Lines> parse_lines(std::string_view text, std::string_view header,
   DAYMARK_TRY(const std::string_view name, take_line(text, "name"));
   DAYMARK_TRY(const std::string_view first, take_line(text, words[0]));
   DAYMARK_TRY(const std::string_view second, take_line(text, words[1]));
-  if (!behind.empty() || !text.empty() || !is_name(name)) return fail(errc::key_invalid);
+  if (!behind.empty() || !text.empty() || !(is_name(name) || is_origin(name)))
+    return fail(errc::key_invalid);
   const auto first_key = from_hex_fixed<32>(first);
   const auto second_key = from_hex_fixed<32>(second);
   if (!first_key || !second_key) return fail(errc::key_invalid);
@@ -89,9 +100,19 @@ Result<PublicKeys> parse_public_keys(std::string_view text) {
 }
 
 Outcome<void> write_keys(const KeyPair& keys, const std::string& folder) {
-  if (!is_name(keys.name)) return refuse(errc::id_malformed, keys.name);
+  return write_log_keys(keys, folder, keys.name);
+}
+
+Outcome<void> write_log_keys(const KeyPair& keys, const std::string& folder,
+                             const std::string& name) {
+  if (!is_name(name)) return refuse(errc::id_malformed, name);
+  if (!is_name(keys.name) && !is_origin(keys.name)) {
+    return refuse(errc::usage_wrong, keys.name,
+                  "An origin is a host name with a path, in lower case and without a scheme, such "
+                  "as example.org/fleet.");
+  }
   DAYMARK_CHECK(make_folder(folder));
-  const std::string stem = folder + "/" + keys.name;
+  const std::string stem = folder + "/" + name;
   DAYMARK_CHECK(write_secret(
       stem + ".key", fmt::format("{}\nname {}\nsign {}\nopen {}\n", secret_header, keys.name,
                                  to_hex(keys.sign.seed), to_hex(keys.open.bytes))));

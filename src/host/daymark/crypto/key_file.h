@@ -39,6 +39,11 @@ struct PublicKeys {
 /// Errors: errc::file_exists, errc::file_not_written.
 [[nodiscard]] Outcome<void> write_keys(const KeyPair& keys, const std::string& folder);
 
+/// Like write_keys, but the files are called `name`, so that the key's own name can be a log's
+/// origin, such as "example.org/fleet". Errors: also errc::usage_wrong for a malformed origin.
+[[nodiscard]] Outcome<void> write_log_keys(const KeyPair& keys, const std::string& folder,
+                                           const std::string& name);
+
 /// Errors: those of read_secret and read_file, errc::key_invalid.
 [[nodiscard]] Outcome<KeyPair> read_key_pair(const std::string& path);
 [[nodiscard]] Outcome<PublicKeys> read_public_keys(const std::string& path);

@@ -10,6 +10,7 @@
 #include "daymark/device/isolation/driver_release.h"
 #include "daymark/node/exporter_driver.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/trust.h"
 
 namespace daymark::node {
 
@@ -28,13 +29,17 @@ Outcome<ServiceOptions> service_options_for(const installation::Directory& direc
   out.maker = maker.sign;
   DAYMARK_TRY(out.charter, read_file(directory.charter(), order::charter_size_max));
   out.applies = settings.joined || !installation::holds_parties(directory);
+  // A router may not let this machine reach its own beacon at the public address.
+  constexpr unsigned beacon = installation::port::beacon;
+  if (!settings.joined)
+    out.agent.beacon_addresses[settings.public_endpoint(beacon)] = settings.endpoint(beacon);
   return out;
 }
 
 Outcome<authority::AuthorityClient> agent_client_for(const installation::Directory& directory,
                                                      const installation::Settings& settings) {
   net::HttpAccess access;
-  access.trust.pin = settings.authority_pin();
+  access.trust = installation::trust_of(directory, settings);
   DAYMARK_TRY(access.bearer, authority::read_credential(directory.credential("agent")));
   return authority::AuthorityClient(settings.authority(), std::move(access));
 }

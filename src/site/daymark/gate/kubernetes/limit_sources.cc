@@ -12,6 +12,7 @@
 #include "daymark/governor/client.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
 
 namespace daymark::kubernetes {
 
@@ -37,7 +38,7 @@ Outcome<authority::FleetLimits> query_authority(const std::string& home,
   if (!credential) return refuse(errc::admission_node_only, credential.error().subject);
   net::HttpAccess access;
   access.bearer = *credential;
-  access.trust.pin = context->tls_pin;
+  access.trust = installation::trust_of(*context);
   const std::string url = net::join_url(context->authority, "/limits");
   const net::HttpLimits limits{seconds(3), seconds(5), 4096};
   DAYMARK_TRY(net::HttpResponse response, net::http_get(url, access, limits));
@@ -66,9 +67,7 @@ Outcome<authority::FleetLimits> query_governors(const std::string& home) {
 
 bool has_private_authority(const std::string& home) {
   const auto settings = installation::read_settings(installation::Directory(home));
-  if (!settings || settings->joined) return false;
-  const Result<net::Url> url = net::parse_url(settings->authority());
-  return url && net::is_loopback(*url);
+  return settings && !settings->joined && settings->listens_on_loopback();
 }
 
 }  // namespace

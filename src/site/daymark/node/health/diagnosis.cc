@@ -22,7 +22,8 @@ Check check_of_code(std::string_view code) {
   namespace known = authority::problem_code;
   if (code == known::gate_opened) return Check::gate;
   if (code == known::log_behind) return Check::log;
-  if (code == known::witness_unreachable) return Check::witnesses;
+  if (code == known::hosts_silent) return Check::hosts;
+  if (code == known::witness_unreachable || code == known::peer_refuses) return Check::witnesses;
   if (code == known::mirror_unreachable) return Check::mirrors;
   const bool is_licensing = code.starts_with("batch_") || code == known::terms_invalid;
   return is_licensing ? Check::licences : Check::authority;
@@ -62,7 +63,8 @@ class Diagnosis {
     check_attestations_and_licences();
     if (facts_.depth == Depth::full) {
       check_clock();
-      check_backup();
+      check_expiries();
+      check_watcher();
       for (const GpuFacts& gpu : facts_.gpus)
         check_state(gpu);
     }
@@ -200,7 +202,7 @@ class Diagnosis {
     const bool names_mirrors = has(Check::mirrors);
     for (const authority::Problem& problem : facts_.authority.report.problems) {
       const Check check = check_of_code(problem.code);
-      if (check == Check::witnesses && names_witnesses) continue;
+      if (problem.code == authority::problem_code::witness_unreachable && names_witnesses) continue;
       if (check == Check::mirrors && names_mirrors) continue;
       add(check, problem.code, verbatim(problem.message), verbatim(problem.fix));
     }
@@ -270,15 +272,29 @@ class Diagnosis {
     }
   }
 
-  void check_backup() {
-    const authority::ProblemReport& report = facts_.authority.report;
-    if (facts_.is_trial || !facts_.is_first_machine() || !report.tracks_backups) return;
-    if (!report.last_backup) {
-      add(Check::backup, {}, phrase::no_backup, phrase::fix_backup);
-    } else if (facts_.now - *report.last_backup > backup_age_max) {
-      add(Check::backup, {}, phrase::old_backup.format_all(to_rfc3339(*report.last_backup)),
-          phrase::fix_backup);
+  /// A joined machine can do nothing about any of these, so it only warns of the last two weeks.
+  [[nodiscard]] bool concerns_this_machine(const authority::Expiry& expiry) const {
+    using authority::ExpiryKind;
+    const bool has_joined = facts_.settings && facts_.settings->joined;
+    if (expiry.kind == ExpiryKind::backup) return facts_.is_first_machine();
+    if (expiry.kind == ExpiryKind::licences) return !has_joined && !has(Check::licences);
+    return !has_joined || expiry.at - facts_.now < days(14);
+  }
+
+  void check_expiries() {
+    for (const authority::Expiry& expiry : facts_.expiries) {
+      if (!expiry.is_due(facts_.now) || !concerns_this_machine(expiry)) continue;
+      const bool is_backup = expiry.kind == authority::ExpiryKind::backup;
+      add(is_backup ? Check::backup : Check::expiry,
+          is_backup ? "" : std::string(name_of(expiry.kind)), expiry.text(facts_.now),
+          expiry.fix(facts_.now));
     }
+  }
+
+  void check_watcher() {
+    for (const std::string& failure : facts_.watcher_failures)
+      add(Check::watcher, {}, phrase::watcher_fails.format_all(sanitise(failure)),
+          phrase::fix_watcher);
   }
 
   /// `daymark status` shows these in its table.

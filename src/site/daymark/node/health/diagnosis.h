@@ -10,7 +10,6 @@ namespace daymark::health {
 
 inline constexpr std::uint64_t free_bytes_min = std::uint64_t{100} << 20U;
 inline constexpr Millis clock_offset_max = minutes(1);
-inline constexpr Millis backup_age_max = days(7);
 
 /// The problems, ordered by check. A problem that merely follows from another is left out.
 [[nodiscard]] std::vector<Problem> diagnose(const Facts& facts);

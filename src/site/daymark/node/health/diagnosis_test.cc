@@ -14,7 +14,7 @@ namespace {
 using governor::Standing;
 using Names = std::vector<std::string_view>;
 
-/// A first machine in production, with two licensed GPUs and a backup from yesterday.
+/// A first machine in production, with two licensed GPUs.
 class DiagnosisTest : public ::testing::Test {
  protected:
   DiagnosisTest() {
@@ -25,8 +25,6 @@ class DiagnosisTest : public ::testing::Test {
     facts.is_running = true;
     facts.free_bytes = free_bytes_min;
     facts.authority.url = "http://127.0.0.1:7100";
-    facts.authority.report.tracks_backups = true;
-    facts.authority.report.last_backup = facts.now - days(1);
     for (const char* name : {"gpu0", "gpu1"}) {
       agent::AgentState state;
       governor::Status& status = state.status.status;
@@ -114,16 +112,17 @@ TEST_F(DiagnosisTest, ClockIsComparedWithTheAuthorityAndWithSignedTime) {
   EXPECT_EQ(failing(), Names{"clock"});
 }
 
-TEST_F(DiagnosisTest, OnlyAFirstMachineInProductionNeedsARecentBackup) {
-  facts.authority.report.last_backup = facts.now - backup_age_max - seconds(1);
-  EXPECT_EQ(failing(), Names{"backup"});
-  facts.authority.report.last_backup.reset();
-  EXPECT_EQ(failing(), Names{"backup"});
-  facts.is_trial = true;
+TEST_F(DiagnosisTest, AnExpiryIsReportedWhereSomebodyCanActOnIt) {
+  using authority::ExpiryKind;
+  facts.expiries = {{ExpiryKind::charter, facts.now + days(91), facts.now + days(1)}};
   EXPECT_EQ(failing(), Names{});
-  facts.is_trial = false;
+  facts.expiries = {{ExpiryKind::charter, facts.now + days(60), facts.now},
+                    {ExpiryKind::backup, {}, {}}};
+  EXPECT_EQ(failing(), (Names{"backup", "expiry"}));
   facts.settings->joined.emplace();
   EXPECT_EQ(failing(), Names{});
+  facts.expiries.front().at = facts.now + days(10);
+  EXPECT_EQ(failing(), Names{"expiry"});
 }
 
 TEST_F(DiagnosisTest, AuthoritysProblemsAreSortedIntoChecksAndSanitised) {

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <future>
 #include <memory>
+#include <sstream>
 
 #include "daymark/agent/last_state.h"
 #include "daymark/authority/grant_folder.h"
@@ -21,6 +22,7 @@
 #include "daymark/node/installation/logs.h"
 #include "daymark/node/installation/missed_gpus.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/node/opening_report.h"
 
 namespace daymark::health {
@@ -76,7 +78,9 @@ std::optional<std::uint16_t> blocked_port(const installation::Settings& settings
                                           const Probes& probes) {
   if (settings.joined && settings.joined->duty == installation::NodeRole::host) return {};
   const std::optional<std::uint16_t> used = probes.used_port(settings.address, settings.port);
-  return settings.joined && used != settings.port ? std::nullopt : used;
+  const bool is_beyond =
+      settings.joined && used >= settings.port + settings.joined_services().size();
+  return is_beyond ? std::nullopt : used;
 }
 
 bool are_all_released(const Directory& directory, const installation::Settings& settings) {
@@ -130,11 +134,21 @@ void use_local_copies(Facts& facts, const Probes& probes) {
   facts.authority.charter = charter.value_or(std::vector<Byte>());
 }
 
+/// The watcher writes a line for each destination whose last delivery failed.
+std::vector<std::string> read_watcher_failures(const Directory& directory) {
+  std::istringstream lines(read_text(directory.watch() + "/failures", 65'536).value_or(""));
+  std::vector<std::string> out;
+  for (std::string line; std::getline(lines, line);)
+    out.push_back(line);
+  return out;
+}
+
 void inspect_charter(Facts& facts, const Probes& probes) {
   if (facts.authority.charter.empty()) use_local_copies(facts, probes);
   auto charter = std::make_unique<order::Charter>();
   if (!order::parse_charter_into(facts.authority.charter, *charter)) charter.reset();
   if (charter) facts.is_trial = charter->trial;
+  if (charter) facts.expiries = authority::list_expiries(facts.authority.report, *charter);
   facts.keys = inspect_keys(facts, charter.get());
   if (facts.depth == Depth::quick || !facts.settings) return;
   facts.peers = query_peers(facts, charter.get(), probes);
@@ -181,7 +195,7 @@ AuthorityAddress authority_of(const installation::Context& context) {
   AuthorityAddress out;
   out.url = context.authority;
   out.access.bearer = authority::read_credential(context.credential).value_or("");
-  out.access.trust.pin = context.tls_pin;
+  out.access.trust = installation::trust_of(context);
   return out;
 }
 
@@ -199,10 +213,11 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
   const installation::Context context = stored.value_or(installation::Context{});
   out.is_trial = context.trial;
   AuthorityAddress address = authority_of(context);
+  if (!context.key.empty() && probes.log_in) address.access.bearer = probes.log_in(context);
   if (out.settings) {
     // The address in the context is that of the last start.
     address.url = out.settings->authority();
-    address.access.trust.pin = out.settings->authority_pin();
+    address.access.trust = installation::trust_of(directory, *out.settings);
     out.is_released = are_all_released(directory, *out.settings);
   }
   auto authority =
@@ -221,6 +236,7 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
   if (depth == Depth::full && out.settings) inspect_machine(out, up_arguments, probes);
   inspect_charter(out, probes);
   out.gate = read_gate_facts(directory);
+  out.watcher_failures = read_watcher_failures(directory);
   out.gate_opening = node::read_gate_opening(directory);
   out.now = probes.clock->now();
   return out;

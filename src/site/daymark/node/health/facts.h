@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "daymark/agent/agent.h"
+#include "daymark/authority/expiries.h"
 #include "daymark/authority/gate_opening.h"
 #include "daymark/authority/problems.h"
 #include "daymark/node/health/gate_facts.h"
@@ -86,6 +87,8 @@ struct Facts {
   std::vector<PeerFault> peers;
   std::optional<authority::GateOpening> gate_opening;  ///< The latest, which may be over.
   GateFacts gate;
+  std::vector<authority::Expiry> expiries;    ///< Empty if the charter in force is unknown.
+  std::vector<std::string> watcher_failures;  ///< One for each destination that is failing.
 
   [[nodiscard]] bool is_first_machine() const { return settings && !settings->joined; }
 };

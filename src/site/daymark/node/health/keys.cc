@@ -7,6 +7,7 @@
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/state_files.h"
 
 namespace daymark::health {
 
@@ -25,8 +26,10 @@ std::vector<std::string> required_files(const installation::Directory& directory
                                         const installation::Settings& settings,
                                         const order::Charter* charter) {
   if (settings.joined) {
-    if (settings.joined->duty == installation::NodeRole::host) return {};
-    return {directory.secret_key(installation::name_of(settings.joined->duty))};
+    std::vector<std::string> out;
+    for (const installation::NodeRole service : settings.joined_services())
+      out.push_back(directory.secret_key(installation::name_of(service)));
+    return out;
   }
   std::vector<std::string> out{directory.secret_key(key::log)};
   if (!settings.tls_pin.empty()) out.push_back(directory.certificate_key());
@@ -40,7 +43,8 @@ std::vector<std::string> required_files(const installation::Directory& directory
 /// installation that was created with `--parties` has another name, and never had them.
 void find_lost_party_keys(const installation::Directory& directory, const order::Charter& charter,
                           std::vector<KeyFault>& out) {
-  if (charter.name != installation::trial_name) return;
+  if (charter.name != installation::trial_name && charter.name != installation::metering_name)
+    return;
   for (const std::string_view name : {key::owner, key::maker, key::regulator, key::authority}) {
     const std::string file = directory.secret_key(name);
     const auto keys = crypto::read_public_keys(directory.public_key(name));
@@ -76,7 +80,12 @@ std::vector<KeyFault> inspect_keys(const Facts& facts, const order::Charter* cha
   for (const std::string& folder : {directory.law(), directory.keys(), directory.client()})
     inspect_files(folder, out);
   std::ranges::sort(out, {}, &KeyFault::file);
-  if (!facts.settings) return out;
+  if (!facts.settings) {
+    const auto party = installation::read_context(directory).value_or(std::nullopt);
+    if (party && party->key.starts_with('/') && !is_file(party->key))
+      out.push_back({party->key, KeyFault::Kind::missing});
+    return out;
+  }
   for (const std::string& file : required_files(directory, *facts.settings, charter))
     if (!is_file(file)) out.push_back({file, KeyFault::Kind::missing});
   if (facts.is_first_machine() && charter != nullptr)

@@ -9,6 +9,16 @@
 
 namespace daymark::health {
 
+namespace {
+
+std::string expiry_metrics(std::span<const authority::Expiry> expiries) {
+  Exposition out(ExpositionForm::text);
+  authority::put_expiries(out, authority::metrics_of(expiries));
+  return out.finish();
+}
+
+}  // namespace
+
 std::string problem_metrics(std::span<const Problem> problems) {
   Exposition out(ExpositionForm::text);
   out.gauge("check_problems",
@@ -35,8 +45,8 @@ Outcome<net::HttpResponse> Monitor::get(const std::string& url, const net::HttpA
   DAYMARK_TRY(net::HttpResponse out, fetch_(url, access));
   lock.lock();
   // The time in an old response would look like a wrong clock.
-  if (out.status == 200)
-    responses_[url] = url.ends_with("/healthz") ? net::json_response(200, "{}") : out;
+  if (out.status == 200) responses_[url] = out;
+  if (out.status == 200 && url.ends_with("/healthz")) responses_[url].body = "{}";
   return out;
 }
 
@@ -53,7 +63,7 @@ std::string Monitor::metrics() {
   // Collecting fails only if the installation's own files have become unreadable.
   const auto problems = facts ? diagnose(*facts) : std::vector{Problem{Check::disk, {}, {}, {}}};
   if (!problems.empty() || !facts->settings || !facts->settings->joined) forget_responses();
-  page_ = problem_metrics(problems);
+  page_ = problem_metrics(problems) + (facts ? expiry_metrics(facts->expiries) : "");
   checked_ = probes_.clock->tick();
   return page_;
 }

@@ -23,9 +23,11 @@ Outcome<std::string> fetch(const std::string& url, const net::HttpAccess& access
 
 /// The authority read its clock between our two readings, so a slow response is not an offset.
 Outcome<Millis> clock_offset(const std::string& url, const net::HttpAccess& access,
-                             const Probes& probes) {
+                             const Probes& probes, UnixMillis& certificate_end) {
   const UnixMillis before = probes.clock->now();
-  DAYMARK_TRY(const std::string body, fetch(url, access, probes));
+  DAYMARK_TRY(net::HttpResponse response, probes.get(url, access));
+  certificate_end = response.certificate_end;
+  DAYMARK_TRY(const std::string body, net::body_of(std::move(response), url));
   const UnixMillis after = probes.clock->now();
   DAYMARK_TRY(const nlohmann::json health, about(internal::parse_json(body), url));
   const auto theirs = from_rfc3339(internal::text_member(health, "time").value_or(""));
@@ -98,13 +100,14 @@ bool is_own(const installation::Settings& settings, const std::string& address) 
 std::vector<Peer> peers_of(const Facts& facts, const order::Charter* charter) {
   std::vector<Peer> out;
   const installation::Settings& settings = *facts.settings;
-  if (settings.joined && settings.joined->duty != installation::NodeRole::host) {
-    const bool is_beacon = settings.joined->duty == installation::NodeRole::beacon;
-    const std::string name(installation::name_of(settings.joined->duty));
-    const std::string address = is_beacon ? settings.endpoint(0) : settings.url();
-    if (facts.is_running) out.push_back({{Check::service, name, address, true}, is_beacon});
-    return out;
+  const std::vector<installation::NodeRole> services = settings.joined_services();
+  for (unsigned offset = 0; facts.is_running && offset < services.size(); ++offset) {
+    const bool is_beacon = services[offset] == installation::NodeRole::beacon;
+    const std::string name(installation::name_of(services[offset]));
+    const std::string address = is_beacon ? settings.endpoint(offset) : settings.url(offset);
+    out.push_back({{Check::service, name, address, true}, is_beacon});
   }
+  if (!services.empty()) return out;
   if (charter == nullptr) return out;
   if (!settings.joined) {
     add_cosigners(Check::witnesses, charter->log_policy, out);
@@ -116,8 +119,13 @@ std::vector<Peer> peers_of(const Facts& facts, const order::Charter* charter) {
   }
   if (!facts.authority.helpers.empty())
     add_beacons(*charter, bytes_of(facts.authority.helpers), out);
-  for (Peer& peer : out)
-    peer.fault.is_local = !settings.joined && is_own(settings, peer.fault.address);
+  constexpr unsigned beacon = installation::port::beacon;
+  for (Peer& peer : out) {
+    if (settings.joined) break;
+    if (peer.fault.address == settings.public_endpoint(beacon))
+      peer.fault.address = settings.endpoint(beacon);
+    peer.fault.is_local = is_own(settings, peer.fault.address);
+  }
   // The first machine's own servers are not expected to respond while it is stopped.
   std::erase_if(out, [&](const Peer& peer) { return peer.fault.is_local && !facts.is_running; });
   return out;
@@ -139,7 +147,8 @@ AuthorityFacts query_authority(const std::string& url, const net::HttpAccess& ac
   AuthorityFacts out;
   out.url = url;
   const net::HttpAccess anonymous{{}, access.trust};
-  const Outcome<Millis> offset = clock_offset(url + "/healthz", anonymous, probes);
+  UnixMillis certificate_end;
+  const Outcome<Millis> offset = clock_offset(url + "/healthz", anonymous, probes, certificate_end);
   if (!offset) {
     out.reached = std::unexpected(offset.error());
     return out;
@@ -151,6 +160,7 @@ AuthorityFacts query_authority(const std::string& url, const net::HttpAccess& ac
     return depth == Depth::full ? fetch(url + "/helpers", access, probes).value_or("") : "";
   });
   if (!access.bearer.empty()) out.reached = read_report(probes.get(url + "/problems", access), out);
+  authority::note_certificate(out.report, certificate_end);
   const std::string encoded = charter.get().value_or("");
   out.charter.assign(encoded.begin(), encoded.end());
   out.helpers = helpers.get();

@@ -16,6 +16,7 @@
 #include "daymark/governor/client.h"
 #include "daymark/net/http_client.h"
 #include "daymark/node/health/device_files.h"
+#include "daymark/node/installation/context.h"
 #include "daymark/node/installation/settings.h"
 
 namespace daymark::health {
@@ -56,6 +57,8 @@ struct Probes {
   std::function<std::vector<DeviceFile>()> device_files;
   std::function<std::vector<DriverFacts>()> drivers;
   std::function<catalog::DevicePeak(const installation::GovernedChip&)> peak_of;
+  /// Logs in with the context's key, and returns the token. It is empty if that fails.
+  std::function<std::string(const installation::Context&)> log_in;
 };
 
 /// The real machine and network. `clock` must outlive the result. It has neither `drivers` nor

@@ -28,13 +28,16 @@ enum class Check : unsigned char {
   agent,
   backup,
   gate,
+  expiry,
+  hosts,
+  watcher,
 };
 
 /// These names appear in JSON output and in metrics, so they must not change.
-inline constexpr std::array<std::string_view, 17> check_names{
-    "service",   "disk",       "ports", "keys",      "clock",   "driver",
-    "authority", "credential", "log",   "witnesses", "mirrors", "beacons",
-    "licences",  "gpus",       "agent", "backup",    "gate"};
+inline constexpr std::array<std::string_view, 20> check_names{
+    "service",    "disk",   "ports",     "keys",    "clock",   "driver",   "authority",
+    "credential", "log",    "witnesses", "mirrors", "beacons", "licences", "gpus",
+    "agent",      "backup", "gate",      "expiry",  "hosts",   "watcher"};
 
 [[nodiscard]] constexpr std::string_view name_of(Check check) {
   return check_names.at(static_cast<std::size_t>(check));

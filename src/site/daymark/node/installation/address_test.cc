@@ -39,6 +39,22 @@ TEST_F(Address, TheAuthorityRefusesAnAddressThatItCannotServe) {
   EXPECT_FALSE(change_address(directory, {"127.0.0.1:7100", {}}).value().changed);
 }
 
+TEST_F(Address, OtherServicesKeepTheirPortsUnderTheAdvertisedName) {
+  ASSERT_TRUE(set_listen_address("[::]:7100", Language::english, settings));
+  for (const auto& [given, url] :
+       {std::pair{"fleet.example.org", "https://fleet.example.org:7100"},
+        std::pair{"[2001:db8::7]", "https://[2001:db8::7]:7100"},
+        std::pair{"https://fleet.example.org/gpus/", "https://fleet.example.org/gpus"}}) {
+    ASSERT_TRUE(set_advertised(given, Language::english, settings)) << given;
+    EXPECT_EQ(parse_settings(print_settings(settings))->public_url(), url);
+  }
+  EXPECT_EQ(settings.public_endpoint(port::beacon), "fleet.example.org:7104");
+  EXPECT_EQ(settings.endpoint(port::beacon), "[::1]:7104");
+  for (const char* const wrong :
+       {"0.0.0.0", "http://fleet.example.org", "a b", "fleet.example.org:70000"})
+    EXPECT_EQ(set_advertised(wrong, Language::english, settings).error().subject, wrong);
+}
+
 TEST_F(Address, NamesAMissingAddressFirst) {
   EXPECT_THAT(describe(refusal("192.0.2.99:7100")),
               ::testing::StartsWith("192.0.2.99: This machine does not have"));
@@ -75,7 +91,7 @@ TEST_F(Address, AJoinedMachineNeverGivesUpItsPin) {
   EXPECT_THAT(refusal(https).detail, ::testing::HasSubstr("no TLS pin"));
   join("https://127.0.0.1:7100", std::string(64, 'a'));
   EXPECT_THAT(refusal(server.url()).detail, ::testing::HasSubstr("https://"));
-  EXPECT_THAT(refusal(https, std::string(64, 'b')).detail, ::testing::HasSubstr("differs"));
+  EXPECT_THAT(refusal(https, std::string(64, 'b')).subject, ::testing::StartsWith(https));
 }
 
 TEST_F(Address, APartysDirectoryKeepsItsRelativePaths) {
@@ -84,8 +100,8 @@ TEST_F(Address, APartysDirectoryKeepsItsRelativePaths) {
       print_context(
           {"http://127.0.0.1:7100", "signer.credential", "../law/fleet.charter", "ab", false, {}}));
   served_charter = text_of(encoded);
-  const AddressChange change = change_address(directory, {server.url(), {}}).value();
-  EXPECT_FALSE(apply_address(directory, change, {}).value());
+  EXPECT_TRUE(change_address(directory, {server.url(), {}}).value().changed);
+  EXPECT_FALSE(apply_address(directory, {}).value());
   const Context saved = parse_context(read_text(directory.context()).value()).value();
   EXPECT_EQ(saved.authority, server.url());
   EXPECT_EQ(saved.credential, "signer.credential");

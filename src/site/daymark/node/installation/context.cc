@@ -21,6 +21,10 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
+constexpr std::array optional_context_fields{
+    std::pair{"tls_pin", &Context::tls_pin}, std::pair{"tls_ca", &Context::tls_ca},
+    std::pair{"key", &Context::key}, std::pair{"advertised", &Context::advertised}};
+
 Outcome<Context> context_in(std::string_view text, const std::string& file) {
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {file}));
   const JsonNode root = document.root();
@@ -41,8 +45,10 @@ Outcome<Context> context_in(std::string_view text, const std::string& file) {
     if (!item.has("serial")) continue;
     DAYMARK_TRY(chip.serial, required_text(item, "serial"));
   }
-  if (const auto pin = root.find("tls_pin")) {
-    DAYMARK_TRY(out.tls_pin, pin->text());
+  for (const auto& [name, member] : optional_context_fields) {
+    if (const auto field = root.find(name)) {
+      DAYMARK_TRY(out.*member, field->text());
+    }
   }
   return out;
 }
@@ -58,7 +64,8 @@ std::string print_context(const Context& context) {
   Json out{{"authority", context.authority}, {"credential", context.credential},
            {"charter", context.charter},     {"fingerprint", context.fingerprint},
            {"trial", context.trial},         {"chips", chips}};
-  if (!context.tls_pin.empty()) out["tls_pin"] = context.tls_pin;
+  for (const auto& [name, member] : optional_context_fields)
+    if (!(context.*member).empty()) out[name] = context.*member;
   return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }
 
@@ -74,9 +81,10 @@ Outcome<std::optional<Context>> read_context(const Directory& directory) {
   DAYMARK_TRY(const std::string text, read_text(file, state_file_size_max));
   DAYMARK_TRY(Context out, context_in(text, file));
   // A party's access directory has relative paths, so that it can be copied to another machine.
-  for (std::string* path : {&out.credential, &out.charter}) {
+  for (std::string* path : {&out.credential, &out.charter, &out.tls_ca}) {
     if (!path->empty() && !path->starts_with('/')) *path = directory.root() + "/" + *path;
   }
+  out.directory = directory.root();
   return out;
 }
 

@@ -30,8 +30,13 @@ struct Context {
   std::string fingerprint;  ///< The charter's fingerprint.
   bool trial = false;       ///< True for a trial charter (docs/spec/charter.md).
   std::vector<ContextChip> chips;
-  /// The authority's TLS pin, or empty for plain HTTP.
+  /// The authority's TLS pins, or empty if it is not verified by them.
   std::string tls_pin = {};  // NOLINT(readability-redundant-member-init)
+  /// The path of the CA certificates. Without it or a pin, HTTPS uses the system's.
+  std::string tls_ca = {};
+  std::string key = {};         ///< The path or PKCS#11 URI of the key with which a party logs in.
+  std::string advertised = {};  ///< Settings::advertised, as the running services use it.
+  std::string directory = {};   ///< Where it was read from. Not stored.
 };
 
 [[nodiscard]] std::string print_context(const Context& context);

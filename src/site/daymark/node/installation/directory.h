@@ -38,6 +38,19 @@ class Directory {
 
   [[nodiscard]] std::string certificate_key() const { return law() + "/tls.key"; }
 
+  /// The certificate authorities that vouch for the authority, if it is not verified by its pin.
+  [[nodiscard]] std::string tls_ca() const { return law() + "/tls-ca.pem"; }
+
+  /// The pin that the authority has proved to use since it replaced its TLS key.
+  [[nodiscard]] std::string followed_pin() const { return client() + "/tls.pin"; }
+
+  /// The contents of logged orders that are not encrypted to this party's key
+  /// (client/disclosures.h).
+  [[nodiscard]] std::string disclosures() const { return client() + "/disclosures"; }
+
+  /// The state of `daymark watch`.
+  [[nodiscard]] std::string watch() const { return root_ + "/watch"; }
+
   /// The licence terms. The file exists only if the installation issues licences.
   [[nodiscard]] std::string terms() const { return root_ + "/terms.json"; }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <filesystem>
+#include <sstream>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -10,6 +11,7 @@
 #include "daymark/base/text.h"
 #include "daymark/geo/lat_lon.h"
 #include "daymark/node/installation/address.h"
+#include "daymark/node/installation/certificate.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpu_discovery.h"
 #include "daymark/node/installation/gpu_update.h"
@@ -18,7 +20,9 @@
 #include "daymark/node/installation/phrases_internal.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/node/installation/uninstall.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/outside_control.h"
 
 namespace daymark::installation {
@@ -28,15 +32,12 @@ namespace {
 constexpr unsigned port_step = 10;
 constexpr std::size_t file_name_size_max = 100;  // A join token is longer.
 
-/// The charter and join tokens contain the address, so other machines must be able to reach it.
-Outcome<void> use_listen_address(const std::string& listen, Language language, Settings& out) {
-  DAYMARK_CHECK(set_listen_address(listen, language, out));
-  return check_ports(out, "--listen", language);
-}
-
 /// Uses --listen, or else the first free range of ports from 7100 upwards.
 Outcome<void> choose_ports(const SetupOptions& options, Settings& out) {
-  if (!options.listen.empty()) return use_listen_address(options.listen, options.language, out);
+  if (!options.listen.empty()) {
+    DAYMARK_CHECK(set_listen_address(options.listen, options.language, out));
+    return check_ports(out, "--listen", options.language);
+  }
   while (true) {
     Outcome<void> checked = check_ports(out, "--listen", options.language);
     if (checked || out.port > 60'000) return checked;
@@ -44,16 +45,35 @@ Outcome<void> choose_ports(const SetupOptions& options, Settings& out) {
   }
 }
 
+/// The charter and join tokens contain the address, so other machines must be able to reach it.
+Outcome<void> choose_addresses(const SetupOptions& options, Settings& out) {
+  DAYMARK_CHECK(choose_ports(options, out));
+  if (!options.advertise.empty())
+    DAYMARK_CHECK(set_advertised(options.advertise, options.language, out));
+  if (!options.tls_ca.empty())
+    out.verification = options.tls_ca == system_cas ? Verification::system : Verification::ca_file;
+  return check_addresses(out, options.language);
+}
+
+Outcome<JoinedFleet> choose_duties(const SetupOptions& options) {
+  std::vector<NodeRole> duties;
+  std::istringstream names(options.role + ",");
+  for (std::string name; std::getline(names, name, ',');) {
+    const auto role = duty_named(trim(name));
+    const bool is_mixed = role == NodeRole::host && options.role.contains(',');
+    if (!role || is_mixed || std::ranges::count(duties, *role) != 0)
+      return refuse(errc::usage_wrong, {}, phrase::unknown_role.format(options.language));
+    duties.push_back(*role);
+  }
+  return JoinedFleet{duties.front(), {}, {}, {duties.begin() + 1, duties.end()}};
+}
+
 Outcome<Settings> make_settings(const SetupOptions& options) {
   Settings out;
   if (!options.join.empty()) {
-    const auto role = duty_named(options.role);
-    if (!role) {
-      return refuse(errc::usage_wrong, {}, phrase::unknown_role.format(options.language));
-    }
-    out.joined = {*role, {}, {}};
+    DAYMARK_TRY(out.joined, choose_duties(options));
   }
-  if (!out.joined || !is_gpu_host(out)) DAYMARK_CHECK(choose_ports(options, out));
+  if (!out.joined || !is_gpu_host(out)) DAYMARK_CHECK(choose_addresses(options, out));
   if (!options.location.empty()) {
     DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::parse(options.location), "--location"));
     out.latitude = place.latitude();
@@ -95,7 +115,7 @@ Outcome<JoinToken> load_join_token(const std::string& text) {
   // shown.
   const bool is_token = text.contains("daymark-join-") || text.size() > file_name_size_max;
   if (is_token && !std::filesystem::exists(text, none)) return about(parse_token(text), "--join");
-  DAYMARK_TRY(const std::string content, read_text(text, 4096));
+  DAYMARK_TRY(const std::string content, read_text(text, token_size_max));
   return about(parse_token(content), text);
 }
 
@@ -144,15 +164,36 @@ Outcome<void> check_listen(const Directory& directory, const SetupOptions& optio
   Settings asked;
   asked.joined = settings.joined;
   DAYMARK_CHECK(set_listen_address(options.listen, options.language, asked));
-  if (asked.endpoint(0) == settings.endpoint(0)) return {};
+  if (asked.listen_endpoint(0) == settings.listen_endpoint(0)) return {};
+  if (!options.advertise.empty())
+    DAYMARK_CHECK(set_advertised(options.advertise, options.language, asked));
   const Result<tlog::Policy> policy = tlog::Policy::parse(first.log_policy);
-  if (settings.joined || !policy || policy->witness_url(0) != asked.url(port::witness)) {
+  if (settings.joined || !policy || policy->witness_url(0) != asked.public_url(port::witness)) {
     return refuse(errc::installation_other, directory.root(),
-                  phrase::listen_differs.format(options.language, settings.endpoint(0)));
+                  phrase::listen_differs.format(options.language, settings.listen_endpoint(0)));
   }
-  write_log(LogLevel::warning, "up",
-            "--listen is out of date, because the address was changed to " + settings.endpoint(0));
+  write_log(
+      LogLevel::warning, "up",
+      "--listen is out of date, because the address was changed to " + settings.listen_endpoint(0));
   return {};
+}
+
+/// Only the first start and `daymark up address` set the advertised URL and the CA.
+void warn_about_old_address(const Directory& directory, const SetupOptions& options,
+                            const Settings& settings) {
+  Settings asked = settings;
+  if (!options.advertise.empty() && set_advertised(options.advertise, options.language, asked) &&
+      asked.advertised != settings.advertised) {
+    write_log(LogLevel::warning, "up",
+              phrase::advertised_differs.format(options.language, settings.public_url()));
+  }
+  const Outcome<RemoteAccess> saved = remote_access(directory, settings);
+  if (options.tls_ca.empty() || !saved) return;
+  if (settings.verification == Verification::pin ||
+      read_ca_option(options.tls_ca).value_or(saved->tls_ca) != saved->tls_ca)
+    write_log(LogLevel::warning, "up",
+              "--tls-ca differs from the saved CA, which is used instead; `daymark up address "
+              "--tls-ca` changes it");
 }
 
 /// A service whose command line has --profile still starts after an amendment gave the profile up.
@@ -189,6 +230,10 @@ Outcome<void> check_options(const Directory& directory, const SetupOptions& opti
   }
   if (options.edition != 0 && options.edition != static_cast<unsigned>(first.edition))
     return differs("--edition");
+  if (options.metering_only && !order::is_metering_only(first)) return differs("--profile");
+  if (!options.log_origin.empty() && !first.log_policy.contains("log " + options.log_origin + "+"))
+    return differs("--log-origin");
+  warn_about_old_address(directory, options, settings);
   if (options.owner_controlled) DAYMARK_CHECK(check_profile(directory, first, options.language));
   return check_listen(directory, options, settings, first);
 }
@@ -197,9 +242,13 @@ Outcome<void> check_options(const Directory& directory, const SetupOptions& opti
 Outcome<void> join_again(const Directory& directory, const SetupOptions& options,
                          const Settings& settings, const order::Charter& first, Random& random) {
   DAYMARK_TRY(JoinToken token, load_join_token(options.join));
-  const bool same_server = token.tls_pin == settings.authority_pin() &&
-                           (!token.tls_pin.empty() || token.authority == settings.authority());
-  if (!settings.joined || (!same_server && token.charter != first.hash)) {
+  const auto is_same_server = [&] {
+    if (token.tls_pin.empty()) return token.authority == settings.authority();
+    const net::TlsTrust trust = trust_of(directory, settings);
+    return net::has_pin(settings.authority_pin(), token.tls_pin) ||
+           (trust.accepts_pin && trust.accepts_pin(token.tls_pin));
+  };
+  if (!settings.joined || (token.charter != first.hash && !is_same_server())) {
     return refuse(errc::installation_other, directory.root(),
                   phrase::other_fleet.format(options.language));
   }
@@ -209,13 +258,42 @@ Outcome<void> join_again(const Directory& directory, const SetupOptions& options
                   ", which is used instead; `daymark up address` changes it");
   }
   token.authority = settings.authority();
-  token.tls_pin = settings.authority_pin();
   return rejoin_fleet(directory, token, random);
+}
+
+/// The authority's certificate may need renewal, and a joined service may have a new public name.
+Outcome<void> refresh_network(const Directory& directory, const SetupOptions& options,
+                              UnixMillis now, Settings& settings) {
+  const std::string before = print_settings(settings);
+  if (!settings.joined_services().empty() && !options.advertise.empty()) {
+    DAYMARK_CHECK(set_advertised(options.advertise, options.language, settings));
+    if (print_settings(settings) != before)
+      DAYMARK_CHECK(check_addresses(settings, options.language));
+  }
+  DAYMARK_CHECK(refresh_certificate(directory, settings, now));
+  const std::string after = print_settings(settings);
+  return after == before ? Outcome<void>{} : write_text(directory.settings(), after);
+}
+
+Outcome<FirstCharter> choose_first_charter(const SetupOptions& options) {
+  FirstCharter out{options.parties, options.owner_controlled};
+  if (options.edition != 0) out.edition = static_cast<order::Edition>(options.edition);
+  out.metering_only = options.metering_only;
+  out.log_origin = options.log_origin;
+  if (out.metering_only && (!out.parties.empty() || out.edition != order::newest_edition)) {
+    return refuse(
+        errc::usage_wrong, "--profile metering",
+        "It keeps all keys on this machine and needs edition 3, so omit --parties and --edition.");
+  }
+  if (!options.tls_ca.empty()) {
+    DAYMARK_TRY(out.tls_ca, read_ca_option(options.tls_ca));
+  }
+  return out;
 }
 
 /// The charter fixes the choices of the first start. --join may be repeated for the same fleet.
 Outcome<OpenedInstallation> reopen(const Directory& directory, const SetupOptions& options,
-                                   Random& random) {
+                                   UnixMillis now, Random& random) {
   if (std::error_code none; !std::filesystem::exists(directory.settings(), none)) {
     return refuse(errc::installation_other, directory.root(),
                   phrase::no_settings.format(options.language));
@@ -227,6 +305,7 @@ Outcome<OpenedInstallation> reopen(const Directory& directory, const SetupOption
               about(order::parse_charter(encoded), directory.charter()));
   DAYMARK_CHECK(options.join.empty() ? check_options(directory, options, settings, first)
                                      : join_again(directory, options, settings, first, random));
+  DAYMARK_CHECK(refresh_network(directory, options, now, settings));
   return refresh_gpus(directory, options, std::move(settings));
 }
 
@@ -239,16 +318,15 @@ Outcome<OpenedInstallation> open_or_create(const Directory& directory, const Set
                   phrase::uninstall_unfinished.format(options.language));
   }
   std::error_code none;
-  if (std::filesystem::exists(directory.law(), none)) return reopen(directory, options, random);
+  if (std::filesystem::exists(directory.law(), none))
+    return reopen(directory, options, now, random);
   OpenedInstallation out;
+  out.is_new = true;
   DAYMARK_TRY(out.settings, make_settings(options));
   if (is_gpu_host(out.settings)) DAYMARK_CHECK(choose_first_gpus(directory, options, out));
   if (options.join.empty()) {
-    DAYMARK_CHECK(create_installation_with(
-        directory, out.settings, now, random,
-        {options.parties, options.owner_controlled,
-         options.edition == 0 ? order::newest_edition
-                              : static_cast<order::Edition>(options.edition)}));
+    DAYMARK_TRY(const FirstCharter first, choose_first_charter(options));
+    DAYMARK_CHECK(create_installation_with(directory, out.settings, now, random, first));
   } else {
     DAYMARK_TRY(const JoinToken token, load_join_token(options.join));
     DAYMARK_CHECK(join_fleet(directory, out.settings, token, random));

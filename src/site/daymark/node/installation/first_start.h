@@ -22,19 +22,24 @@ struct SetupOptions {
   std::string location;  ///< LAT,LON
   std::string parties;   ///< A directory of public keys. If empty, all keys are generated here.
   std::string join;      ///< A join token, or a file that contains one.
-  std::string role = "host";
+  std::string role = "host";  ///< Or services, separated by commas.
   Language language = Language::english;
   bool owner_controlled = false;  ///< --profile owner-controlled
   unsigned edition = 0;           ///< --edition
   bool is_service = false;  ///< A service waits for GPUs instead of simulating them or failing.
   /// It is called at most once, and only on a GPU host. The default finds nothing.
   std::function<GpuSurvey()> survey = [] { return GpuSurvey{}; };
+  bool metering_only = false;  ///< --profile metering
+  std::string advertise = {};  ///< As for set_advertised.
+  std::string tls_ca = {};     ///< As for read_ca_option.
+  std::string log_origin = {};
 };
 
 struct OpenedInstallation {
   Settings settings;
   GpuSurvey survey;
   bool has_adopted = false;  ///< Real GPUs have just replaced simulated ones.
+  bool is_new = false;       ///< This start has created it.
 };
 
 /// Creates the installation if necessary, and updates its list of GPUs (gpu_update.h). Errors:

@@ -80,7 +80,7 @@ TEST_F(FirstStart, NamesAnOptionThatContradictsTheInstallation) {
 
 TEST_F(FirstStart, RefusesAWildcardAddressAndAnUnknownRole) {
   options.listen = "0.0.0.0:7100";
-  EXPECT_THAT(open().error().detail, HasSubstr("not a wildcard address"));
+  EXPECT_THAT(open().error().detail, HasSubstr("--advertise"));
   options.join = "token";
   options.role = "printer";
   EXPECT_THAT(open().error().detail, HasSubstr("--as must be"));

@@ -10,20 +10,25 @@
 #include "daymark/net/url.h"
 #include "daymark/node/installation/credentials.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/node/installation/usage_collection.h"
 
 namespace daymark::installation {
 
 Outcome<Invitation> invite(const Directory& directory, const InvitationRequest& request,
                            UnixMillis now, Random& random) {
-  JoinToken token{request.settings.url(), request.settings.tls_pin, crypto::sha256(request.charter),
-                  authority::make_credential(random)};
+  DAYMARK_TRY(const RemoteAccess access, remote_access(directory, request.settings));
+  JoinToken token{access.url, access.tls_pin, crypto::sha256(request.charter),
+                  authority::make_credential(random), access.tls_ca};
   DAYMARK_TRY(const Digest hash, authority::credential_hash(token.credential));
   const authority::GrantScope scope{authority::Role::newcomer, std::nullopt,
                                     authority::purpose_named(request.role)};
   DAYMARK_TRY(const authority::GrantStore store,
               authority::open_grant_store(directory.part(key::authority), request.store));
-  DAYMARK_CHECK(store.grants->add({scope, hash, now}));
+  authority::Grant grant{scope, hash, now};
+  grant.uses = request.machines;
+  DAYMARK_CHECK(store.grants->add(grant));
   const auto url = net::parse_url(token.authority);
   const bool is_local = url && net::is_loopback(*url);
   return Invitation{std::move(token), now + authority::joining_time, !is_local};
@@ -31,7 +36,10 @@ Outcome<Invitation> invite(const Directory& directory, const InvitationRequest& 
 
 Outcome<std::string> console_link(const Directory& directory, const Context& context,
                                   UnixMillis now, Random& random) {
-  std::string link = fmt::format("{}/#/fleet?trust={}", context.authority, context.fingerprint);
+  const Outcome<Settings> settings = read_settings(directory);
+  const std::string url =
+      settings && !settings->joined ? settings->public_url() : context.authority;
+  std::string link = fmt::format("{}/#/fleet?trust={}", url, context.fingerprint);
   std::error_code none;
   if (!std::filesystem::exists(directory.part(key::authority), none)) return link;
   DAYMARK_TRY(const std::string token,

@@ -25,12 +25,13 @@ struct Invitation {
 struct InvitationRequest {
   const Settings& settings;
   ByteView charter;       ///< The charter in force.
-  std::string_view role;  ///< "host", "witness", "mirror" or "beacon"
+  std::string_view role;  ///< "host", "witness", "mirror", "beacon" or "services"
   /// The URL of the PostgreSQL database that the fleet may have moved to.
-  std::string store = {};  // NOLINT(readability-redundant-member-init)
+  std::string store = {};      // NOLINT(readability-redundant-member-init)
+  std::uint32_t machines = 1;  ///< How many the token admits.
 };
 
-/// Grants a single-use credential at the installation's own authority. Errors: those of
+/// Grants a credential for joining at the installation's own authority. Errors: those of
 /// open_grant_store and GrantSource::add.
 [[nodiscard]] Outcome<Invitation> invite(const Directory& directory,
                                          const InvitationRequest& request, UnixMillis now,

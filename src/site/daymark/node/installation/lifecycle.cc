@@ -20,6 +20,7 @@
 #include "daymark/base/timer.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/descriptor.h"
+#include "daymark/node/installation/certificate.h"
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpu_list.h"
@@ -31,6 +32,8 @@
 #include "daymark/node/installation/optional_services.h"
 #include "daymark/node/installation/start.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/check.h"
 #include "daymark/tlog/log_disk.h"
 
@@ -51,6 +54,13 @@ authority::Problem unknown_problems(const Failure& failure) {
   return {"problems_unknown",
           "The authority did not report its state: " + sanitise(describe(failure)),
           "Run `daymark doctor`."};
+}
+
+/// The services restart when any of this changes.
+auto network_of(const Settings& settings) {
+  return std::tuple(settings.authority(), settings.authority_pin(), settings.listen_endpoint(0),
+                    settings.advertised,
+                    settings.joined ? settings.verification : Verification::pin);
 }
 
 /// One run of the services, from their start until a stop, or a change of address or of the GPUs.
@@ -86,7 +96,7 @@ class Run {
       send_names(real.tick());
       const Outcome<Settings> saved = read_settings(directory_);
       if (!saved) continue;
-      if (saved->authority() != settings_.authority()) return OpenedInstallation{*saved, survey_};
+      if (network_of(*saved) != network_of(settings_)) return OpenedInstallation{*saved, survey_};
       if (auto next = look_for_gpus(watcher, *saved, real.tick())) return next;
     }
     return std::nullopt;
@@ -116,7 +126,7 @@ class Run {
 
   [[nodiscard]] authority::AuthorityClient client(const std::string& credential_file) const {
     const std::string credential = authority::read_credential(credential_file).value_or("");
-    return authority::AuthorityClient(context_.authority, {credential, {{}, context_.tls_pin}});
+    return authority::AuthorityClient(context_.authority, {credential, trust_of(context_)});
   }
 
   /// Returns the new settings, which it has saved, if a survey changes the list of GPUs.
@@ -164,6 +174,7 @@ class Run {
     out.settings = settings_;
     out.services = services_.names();
     Outcome<std::vector<Byte>> encoded = client().charter();
+    const std::string why = encoded ? "" : " " + sanitise(describe(encoded.error()));
     const bool is_reachable = encoded && order::parse_charter(*encoded);
     out.is_authority_reachable = is_reachable;
     DAYMARK_TRY(out.charter, is_reachable ? std::move(encoded) : read_current_charter(directory_));
@@ -172,10 +183,11 @@ class Run {
     out.fails_charter_check = !charter.trial && !order::check_charter(charter).empty();
     if (is_reachable) {
       send_names(SystemClock().tick());
+      if (settings_.joined && order::is_metering_only(charter)) wait_for_admission();
       out.problems = wait_for_problems();
     } else {
       out.problems.push_back({"authority_unreachable",
-                              "The authority at " + context_.authority + " does not respond.",
+                              "The authority at " + context_.authority + " does not respond." + why,
                               "If it has moved, run `daymark up address URL` on this machine."});
     }
     const bool signs = std::ranges::find(out.services, "signer") != out.services.end();
@@ -262,8 +274,32 @@ class Run {
 
   void maintain() {
     rotate_logs(directory_);
+    certificate_errors_.tell(renew_certificate());
     warn(follow_charter());
-    warn(hooks_.maintain(context_));
+    maintenance_errors_.tell(hooks_.maintain(context_));
+  }
+
+  /// A new key changes the pin in the settings, and thereby restarts the services.
+  [[nodiscard]] Outcome<void> renew_certificate() const {
+    if (settings_.tls_pin.empty()) return {};
+    DAYMARK_TRY(Settings saved, read_settings(directory_));
+    const std::string pin = saved.tls_pin;
+    DAYMARK_CHECK(refresh_certificate(directory_, saved, hooks_.clock->now()));
+    return saved.tls_pin == pin ? Outcome<void>{}
+                                : write_text(directory_.settings(), print_settings(saved));
+  }
+
+  /// A fleet that only meters admits GPUs by itself, within seconds of their requests.
+  void wait_for_admission() {
+    for (unsigned i = 0; i < polls_for_requests; ++i) {
+      for (ContextChip& chip : context_.chips) {
+        const std::string state = read_saved_gpu(directory_, chip.name).state;
+        chip.pending = chip.pending && (state.empty() || state == "unprovisioned");
+      }
+      if (std::ranges::none_of(context_.chips, &ContextChip::pending) ||
+          hooks_.pause(poll_interval))
+        return;
+    }
   }
 
   /// A joined host asks its own governors, which accept only amendments that they have verified.
@@ -314,6 +350,8 @@ class Run {
   UnixMillis named_at_;
   TickMillis next_naming_;
   agent::Teller context_errors_{"up"};
+  agent::Teller certificate_errors_{"up"};
+  agent::Teller maintenance_errors_{"up"};
   supervisor::Supervisor services_{supervisor::start_process, [](const std::string& line) {
                                      write_log(LogLevel::warning, "up", line);
                                    }};

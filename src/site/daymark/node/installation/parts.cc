@@ -6,6 +6,7 @@
 
 #include "daymark/net/url.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/trust.h"
 
 namespace daymark::installation {
 
@@ -26,14 +27,9 @@ Part part(const Directory& directory, const PartOptions& options, const std::str
   return {name, {std::move(all), directory.log(name)}, static_cast<unsigned>(rank)};
 }
 
-bool is_public(const Settings& settings) {
-  const auto url = net::parse_url("http://" + settings.endpoint(0));
-  return url && !net::is_loopback(*url);
-}
-
 /// Adds --allow-public if the server listens on a non-loopback address.
 Arguments serving(const Settings& settings, Arguments own) {
-  if (is_public(settings)) own.emplace_back("--allow-public");
+  if (!settings.listens_on_loopback()) own.emplace_back("--allow-public");
   return own;
 }
 
@@ -45,11 +41,11 @@ Arguments cosigner(const Directory& directory, const Settings& settings, const P
 }
 
 Arguments beacon(const Directory& directory, const Settings& settings, unsigned offset) {
-  return serving(
-      settings,
-      {"beacon", "serve", "--key", directory.secret_key(key::beacon), "--place",
-       fmt::format("{:.7f},{:.7f}", settings.latitude, settings.longitude), "--listen",
-       settings.endpoint(offset), "--metrics", directory.part(key::beacon) + "/metrics.prom"});
+  return serving(settings,
+                 {"beacon", "serve", "--key", directory.secret_key(key::beacon), "--place",
+                  fmt::format("{:.7f},{:.7f}", settings.latitude, settings.longitude), "--listen",
+                  settings.listen_endpoint(offset), "--metrics",
+                  directory.part(key::beacon) + "/metrics.prom"});
 }
 
 Arguments authority(const Directory& directory, const Settings& settings) {
@@ -69,19 +65,42 @@ void add_pin(const Settings& settings, Arguments& out) {
   out.insert(out.end(), {"--tls-pin", settings.authority_pin()});
 }
 
-}  // namespace
-
-Part helper_part(const Directory& directory, const Settings& settings, const PartOptions& options) {
-  const NodeRole role = settings.joined->duty;
+Part joined_part(const Directory& directory, const Settings& settings, const PartOptions& options,
+                 unsigned offset) {
+  const NodeRole role =
+      offset == 0 ? settings.joined->duty : settings.joined->further_duties.at(offset - 1);
   const std::string name(name_of(role));
   Arguments own = role == NodeRole::beacon
-                      ? beacon(directory, settings, 0)
-                      : cosigner(directory, settings, options, name.c_str(), 0);
+                      ? beacon(directory, settings, offset)
+                      : cosigner(directory, settings, options, name.c_str(), offset);
   if (role == NodeRole::mirror) {
     own.insert(own.end(), {"--mirror", "--log-url", settings.authority()});
     add_pin(settings, own);
+    if (const std::string ca = own_ca_file(directory, settings); !ca.empty())
+      own.insert(own.end(), {"--tls-ca", ca});
   }
   return part(directory, options, name, StopOrder::witness, own);
+}
+
+bool is_public_endpoint(const std::string& host_and_port) {
+  const Result<net::Url> url = net::parse_url("http://" + host_and_port);
+  return url && !net::is_loopback(*url);
+}
+
+}  // namespace
+
+Part helper_part(const Directory& directory, const Settings& settings, const PartOptions& options) {
+  return joined_part(directory, settings, options, 0);
+}
+
+std::vector<Part> helper_parts(const Directory& directory, const Settings& settings,
+                               const PartOptions& options) {
+  std::vector<Part> out;
+  const std::size_t count = settings.joined_services().size();
+  out.reserve(count);
+  for (unsigned offset = 0; offset < count; ++offset)
+    out.push_back(joined_part(directory, settings, options, offset));
+  return out;
 }
 
 std::vector<Part> fleet_parts(const Directory& directory, const Settings& settings,
@@ -120,6 +139,9 @@ Part host_part(const Directory& directory, const Settings& settings, const PartO
   const bool tries = std::ranges::all_of(settings.chips, &GovernedChip::is_simulated);
   if (tries || !options.clock_file.empty()) own.insert(own.end(), {"--poll", "1s"});
   own.insert(own.end(), options.host.begin(), options.host.end());
+  const auto metrics = std::ranges::find(options.host, "--figures");
+  if (options.host.end() - metrics > 1 && is_public_endpoint(metrics[1]))
+    own.emplace_back("--allow-public");
   return part(directory, options, "host", StopOrder::host, own);
 }
 

@@ -27,6 +27,10 @@ enum class StopOrder : unsigned char { witness, authority, host, signer };
 /// The witness, mirror or beacon of a machine that joined a fleet in that role.
 [[nodiscard]] supervisor::Part helper_part(const Directory& directory, const Settings& settings,
                                            const PartOptions& options);
+/// All services of such a machine, of which that is the first.
+[[nodiscard]] std::vector<supervisor::Part> helper_parts(const Directory& directory,
+                                                         const Settings& settings,
+                                                         const PartOptions& options);
 /// The witness, the mirrors, the beacon and the authority.
 [[nodiscard]] std::vector<supervisor::Part> fleet_parts(const Directory& directory,
                                                         const Settings& settings,

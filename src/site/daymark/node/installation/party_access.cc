@@ -4,6 +4,8 @@
 
 #include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
+#include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
 
 namespace daymark::installation {
 
@@ -24,7 +26,14 @@ Outcome<void> write_party_access(const Directory& installation, const Context& c
     DAYMARK_TRY(const std::string rules, read_text(installation.rules()));
     DAYMARK_CHECK(write_text(out.rules(), rules));
   }
+  DAYMARK_TRY(const Settings settings, read_settings(installation));
+  DAYMARK_TRY(const RemoteAccess access, remote_access(installation, settings));
+  DAYMARK_CHECK(save_trust(out, access));
   Context own = context;
+  own.authority = access.url;
+  own.tls_pin = access.tls_pin;
+  own.tls_ca = access.tls_ca.empty() ? "" : Directory(".").tls_ca();
+  own.advertised.clear();
   own.credential.clear();
   own.charter = Directory(".").charter();
   own.trial = false;

@@ -7,10 +7,10 @@
 
 namespace daymark::installation {
 
-/// Fills `out` with the authority's URL and TLS pin, the fleet's first charter, and the signing
-/// rules if there are any. It contains no secret, because a party logs in with its key. It can be
-/// copied to another machine and used there as DAYMARK_HOME. Errors: those of check_party_access,
-/// read_file and write_file.
+/// Fills `out` with the authority's URL and its TLS pin or CA, the fleet's first charter, and the
+/// signing rules if there are any. It contains no secret, because a party logs in with its key. It
+/// can be copied to another machine and used there as DAYMARK_HOME. Errors: those of
+/// check_party_access, read_file and write_file.
 [[nodiscard]] Outcome<void> write_party_access(const Directory& installation,
                                                const Context& context, const Directory& out);
 

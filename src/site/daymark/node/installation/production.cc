@@ -14,6 +14,7 @@
 #include "daymark/net/http_client.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/charter_revision.h"
 #include "daymark/order/check_new.h"
 #include "daymark/order/outside_control.h"
@@ -37,10 +38,16 @@ class ProductionPlanner {
       : request_(request), facts_(facts), spec_(std::move(spec)) {}
 
   Outcome<ProductionPlan> plan(Random& random) && {
+    const bool only_meters = order::is_metering_only(facts_.charter);
+    if (only_meters) allow_restrictions();
     for (order::PartySpec& party : spec_.parties)
       plan_.checklist.push_back(hand_over(party));
     note_secrets_beside_public_keys();
-    if (!facts_.issues_licences) {
+    if (only_meters) {
+      plan_.notes.emplace_back(
+          "To issue licences, restart with `daymark up --detach --enforce` after the amendment "
+          "takes effect.");
+    } else if (!facts_.issues_licences) {
       plan_.notes.emplace_back(
           "This fleet issues no licences, so its GPUs are only observed. To issue them, run "
           "`daymark down`, then `daymark up --detach --enforce`, before this command.");
@@ -54,7 +61,7 @@ class ProductionPlanner {
     choose_control();
     spec_.trial = false;
     summarise_terms();
-    if (spec_.name == trial_name) spec_.name = "Fleet";
+    if (spec_.name == trial_name || spec_.name == metering_name) spec_.name = "Fleet";
     std::vector<Byte> next = is_ready() ? check_fairness(random) : std::vector<Byte>();
     check_pending(next);
     if (is_ready()) plan_.charter = std::move(next);
@@ -64,6 +71,15 @@ class ProductionPlanner {
  private:
   [[nodiscard]] bool is_ready() const {
     return std::ranges::all_of(plan_.checklist, &ChecklistItem::met);
+  }
+
+  /// Turns a charter that only meters into one with a regulator and the default quorums.
+  void allow_restrictions() {
+    spec_.quorums.clear();
+    if (std::ranges::count(spec_.parties, order::Role::regulator, &order::PartySpec::role) == 0)
+      spec_.parties.push_back({order::Role::regulator, {key::regulator, {}, {}}, {}});
+    plan_.summary.emplace_back(
+        "Lets the parties license, suspend and limit GPUs. Until now, nobody could.");
   }
 
   [[nodiscard]] std::string secret_of(const crypto::PublicKeys& keys) const {
@@ -94,6 +110,8 @@ class ProductionPlanner {
     const auto key = given(name, ".pub");
     const auto spare = given(name, "-spare.pub");
     if (!key || !spare) return unmet(describe(key ? spare.error() : key.error()));
+    if (!*key && party.key.sign == crypto::PublicKey{})
+      return unmet(fmt::format("The {} has no key yet.", name));
     if (!*key && !request_.parties.empty() && !secret_of(party.key).empty()) {
       return unmet(fmt::format("{}/{}.pub is missing.", request_.parties, name));
     }
@@ -189,7 +207,8 @@ class ProductionPlanner {
   }
 
   void choose_control() {
-    const bool has_profile = order::outside_control(facts_.charter).owner_controlled;
+    const bool has_profile = !order::is_metering_only(facts_.charter) &&
+                             order::outside_control(facts_.charter).owner_controlled;
     if (!has_profile) spec_.silence.action = order::OnSilence::lapse;
     if (!has_profile && request_.owner_controlled) {
       order::apply_owner_profile(spec_);

@@ -225,12 +225,17 @@ TEST_F(Production, RecognisesItsOwnPendingAmendmentOnly) {
 TEST_F(Production, WritesAnAccessDirectoryThatCanBeMoved) {
   const Directory out(root.path() + "/out");
   const Context context{"https://192.0.2.1:7100", "operator", home.charter(), "", true, {}, "pin"};
+  Settings saved = read_settings(home).value();
+  saved.tls_pin = "pin";
+  saved.advertised = "https://fleet.example.org";
+  ASSERT_TRUE(write_text(home.settings(), print_settings(saved)));
   for (int i = 0; i < 2; ++i)
     ASSERT_TRUE(write_party_access(home, context, out));
   const Directory moved(root.path() + "/moved");
   std::filesystem::rename(out.root(), moved.root());
   const Context read = read_context(moved).value().value();
   EXPECT_EQ(read.tls_pin, "pin");
+  EXPECT_EQ(read.authority, saved.advertised);
   EXPECT_EQ(read_file(read.charter).value(), encoded);
   EXPECT_EQ(read.credential, "");
   EXPECT_FALSE(write_party_access(home, context, home));

@@ -8,6 +8,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/json_node.h"
+#include "daymark/net/url.h"
 #include "daymark/node/installation/state_files.h"
 
 namespace daymark::installation {
@@ -18,6 +19,11 @@ using Json = nlohmann::ordered_json;
 
 constexpr std::array<std::string_view, 4> role_names{"host", "witness", "beacon", "mirror"};
 constexpr std::array<std::string_view, 3> simulation_names{"unrecorded", "requested", "fallback"};
+constexpr std::array<std::string_view, 3> verification_names{"pin", "ca_file", "system"};
+
+std::string host_and_port(const std::string& host, unsigned port) {
+  return host.contains(':') ? fmt::format("[{}]:{}", host, port) : fmt::format("{}:{}", host, port);
+}
 
 /// These fields are left out while they are empty, as in the files of earlier releases.
 constexpr std::array optional_chip_fields{
@@ -78,16 +84,38 @@ Outcome<JoinedFleet> joined_fleet_in(const JsonNode& object) {
   JoinedFleet out{static_cast<NodeRole>(index), {}, {}};
   DAYMARK_TRY(out.authority, required_text(object, "authority"));
   DAYMARK_TRY(out.tls_pin, required_text(object, "tls_pin"));
+  const auto further = object.find("further_duties");
+  if (!further) return out;
+  DAYMARK_TRY(const std::vector<JsonNode> items, further->items());
+  for (const JsonNode& item : items) {
+    DAYMARK_TRY(const std::size_t duty, item.word(role_names));
+    out.further_duties.push_back(static_cast<NodeRole>(duty));
+  }
   return out;
+}
+
+Outcome<void> read_network_fields(const JsonNode& root, Settings& out) {
+  DAYMARK_TRY(out.address, required_text(root, "address"));
+  DAYMARK_TRY(const JsonNode port, root.at("port"));
+  DAYMARK_TRY(out.port, port.number<std::uint16_t>());
+  if (const auto pin = root.find("tls_pin")) {
+    DAYMARK_TRY(out.tls_pin, pin->text());
+  }
+  if (const auto advertised = root.find("advertised")) {
+    DAYMARK_TRY(out.advertised, advertised->text());
+  }
+  if (const auto verification = root.find("verification")) {
+    DAYMARK_TRY(const std::size_t index, verification->word(verification_names));
+    out.verification = static_cast<Verification>(index);
+  }
+  return {};
 }
 
 Outcome<Settings> settings_in(std::string_view text, const std::string& file) {
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {file}));
   const JsonNode root = document.root();
   Settings out;
-  DAYMARK_TRY(out.address, required_text(root, "address"));
-  DAYMARK_TRY(const JsonNode port, root.at("port"));
-  DAYMARK_TRY(out.port, port.number<std::uint16_t>());
+  DAYMARK_CHECK(read_network_fields(root, out));
   DAYMARK_TRY(const JsonNode latitude, root.at("latitude"));
   DAYMARK_TRY(out.latitude, latitude.real());
   DAYMARK_TRY(const JsonNode longitude, root.at("longitude"));
@@ -100,9 +128,6 @@ Outcome<Settings> settings_in(std::string_view text, const std::string& file) {
   if (const auto simulation = root.find("simulation")) {
     DAYMARK_TRY(const std::size_t index, simulation->word(simulation_names));
     out.simulation = static_cast<Simulation>(index);
-  }
-  if (const auto pin = root.find("tls_pin")) {
-    DAYMARK_TRY(out.tls_pin, pin->text());
   }
   if (const auto joined = root.find("joined")) {
     DAYMARK_TRY(out.joined, joined_fleet_in(*joined));
@@ -122,9 +147,35 @@ std::optional<NodeRole> duty_named(std::string_view name) {
   return static_cast<NodeRole>(found - role_names.begin());
 }
 
+std::vector<NodeRole> Settings::joined_services() const {
+  if (!joined || joined->duty == NodeRole::host) return {};
+  std::vector<NodeRole> out = joined->further_duties;
+  out.insert(out.begin(), joined->duty);
+  return out;
+}
+
+bool Settings::listens_on_loopback() const {
+  return net::is_loopback({.host = address});
+}
+
+std::string Settings::listen_endpoint(unsigned offset) const {
+  return host_and_port(address, port + offset);
+}
+
 std::string Settings::endpoint(unsigned offset) const {
-  const bool ipv6 = address.find(':') != std::string::npos;
-  return fmt::format("{}{}{}:{}", ipv6 ? "[" : "", address, ipv6 ? "]" : "", port + offset);
+  if (!has_wildcard_address()) return listen_endpoint(offset);
+  return host_and_port(address == "::" ? "::1" : "127.0.0.1", port + offset);
+}
+
+std::string Settings::public_endpoint(unsigned offset) const {
+  const Result<net::Url> known = net::parse_url(advertised);
+  if (!known) return endpoint(offset);
+  return host_and_port(known->host, offset == 0 ? known->port : port + offset);
+}
+
+std::string Settings::public_url(unsigned offset) const {
+  if (advertised.empty()) return url(offset);
+  return offset == 0 ? advertised : "http://" + public_endpoint(offset);
 }
 
 std::string Settings::url(unsigned offset) const {
@@ -144,10 +195,15 @@ std::string print_settings(const Settings& settings) {
     out["former_chips"] = governed_chips_json(settings.former_chips);
   }
   if (!settings.tls_pin.empty()) out["tls_pin"] = settings.tls_pin;
+  if (!settings.advertised.empty()) out["advertised"] = settings.advertised;
+  if (settings.verification != Verification::pin)
+    out["verification"] = verification_names.at(static_cast<std::size_t>(settings.verification));
   if (settings.joined) {
     out["joined"] = {{"duty", name_of(settings.joined->duty)},
                      {"authority", settings.joined->authority},
                      {"tls_pin", settings.joined->tls_pin}};
+    for (const NodeRole duty : settings.joined->further_duties)
+      out["joined"]["further_duties"].push_back(name_of(duty));
   }
   return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
 }

@@ -49,7 +49,16 @@ enum class NodeRole : unsigned char { host, witness, beacon, mirror };
 struct JoinedFleet {
   NodeRole duty = NodeRole::host;
   std::string authority;  ///< URL
-  std::string tls_pin;    ///< The authority's TLS pin, or empty for plain HTTP on this machine.
+  std::string tls_pin;    ///< The authority's TLS pins, or empty if it is not verified by them.
+  /// The services that this machine runs besides `duty`, on the following ports.
+  std::vector<NodeRole> further_duties = {};
+};
+
+/// How the machines that join a fleet verify its authority's certificate.
+enum class Verification : unsigned char {
+  pin,
+  ca_file,  ///< With the certificates in law/tls-ca.pem.
+  system    ///< With the operating system's certificate authorities.
 };
 
 /// Why an installation's GPUs are simulated. Earlier releases left it unrecorded.
@@ -69,6 +78,13 @@ struct Settings {
   /// The simulated GPUs that real ones have replaced. Their files stay, but their governors no
   /// longer run, and their names are not used again.
   std::vector<GovernedChip> former_chips = {};  // NOLINT(readability-redundant-member-init)
+  /// The URL at which other machines reach this one's first service, if that is not its listening
+  /// address. They reach its other services at the same host name, on the services' own ports.
+  std::string advertised = {};
+  Verification verification = Verification::pin;
+
+  /// The witness, mirror and beacon that a joined machine runs, in the order of their ports.
+  [[nodiscard]] std::vector<NodeRole> joined_services() const;
 
   /// The URL and the TLS pin of the authority that governs these GPUs.
   [[nodiscard]] std::string authority() const { return joined ? joined->authority : url(); }
@@ -77,10 +93,21 @@ struct Settings {
     return joined ? joined->tls_pin : tls_pin;
   }
 
-  /// The URL of the service whose port is `offset` above the authority's.
+  /// The URL at which this machine reaches its own service whose port is `offset` above the first.
   [[nodiscard]] std::string url(unsigned offset = 0) const;
   /// The same service's address and port, such as "127.0.0.1:7104".
   [[nodiscard]] std::string endpoint(unsigned offset) const;
+  /// What that service listens on, which may be a wildcard address.
+  [[nodiscard]] std::string listen_endpoint(unsigned offset) const;
+  /// Where other machines reach that service.
+  [[nodiscard]] std::string public_url(unsigned offset = 0) const;
+  [[nodiscard]] std::string public_endpoint(unsigned offset) const;
+
+  [[nodiscard]] bool has_wildcard_address() const {
+    return address == "0.0.0.0" || address == "::";
+  }
+
+  [[nodiscard]] bool listens_on_loopback() const;
 };
 
 [[nodiscard]] std::string print_settings(const Settings& settings);

@@ -8,15 +8,16 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/charter_renewal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
-#include "daymark/net/tls.h"
-#include "daymark/net/tls_identity.h"
-#include "daymark/net/url.h"
+#include "daymark/node/installation/certificate.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/node/installation/usage_collection.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/charter_spec.h"
 #include "daymark/order/owner_profile.h"
 #include "daymark/tlog/note_writer.h"
@@ -26,8 +27,6 @@ namespace daymark::installation {
 namespace {
 
 namespace fs = std::filesystem;
-
-constexpr Millis sunset_after = days(730);
 
 /// Generates keys and saves them in one directory.
 class KeyMaker {
@@ -46,11 +45,19 @@ class KeyMaker {
     return out;
   }
 
-  /// A witness or mirror at `url`, or the log if `url` is empty.
+  /// A witness or mirror at `url`, or a log if `url` is empty.
   Outcome<order::WitnessSpec> helper(const char* name, Byte type, std::string url) {
     DAYMARK_TRY(const crypto::KeyPair keys, make_helper_key(name, directory_, random_));
     return order::WitnessSpec{keys.name, tlog::format_vkey({keys.name, keys.sign}, type),
                               std::move(url)};
+  }
+
+  Outcome<order::WitnessSpec> log(const std::string& origin) {
+    if (origin.empty()) return helper(key::log, tlog::type_ed25519, {});
+    const crypto::KeyPair keys = crypto::generate_keys(origin, random_);
+    DAYMARK_CHECK(crypto::write_log_keys(keys, directory_, key::log));
+    return order::WitnessSpec{
+        origin, tlog::format_vkey({origin, keys.sign}, tlog::type_ed25519), {}};
   }
 
   [[nodiscard]] bool holds_parties() const { return parties_.empty(); }
@@ -85,11 +92,12 @@ class KeyMaker {
   Random& random_;
 };
 
-Outcome<void> add_parties(order::CharterSpec& spec, KeyMaker& keys) {
+Outcome<void> add_parties(order::CharterSpec& spec, KeyMaker& keys, bool has_regulator) {
   using order::Role;
   for (const auto& [role, name] :
        {std::pair{Role::owner, key::owner}, std::pair{Role::maker, key::maker},
         std::pair{Role::regulator, key::regulator}, std::pair{Role::authority, key::authority}}) {
+    if (role == Role::regulator && !has_regulator) continue;
     DAYMARK_TRY(order::PartySpec party, keys.party(role, name));
     spec.parties.push_back(std::move(party));
   }
@@ -97,10 +105,8 @@ Outcome<void> add_parties(order::CharterSpec& spec, KeyMaker& keys) {
 }
 
 Outcome<void> add_helpers(order::CharterSpec& spec, KeyMaker& keys, const Settings& settings) {
-  DAYMARK_TRY(order::WitnessSpec log, keys.helper(key::log, tlog::type_ed25519, {}));
-  spec.logs.push_back(std::move(log));
   const auto cosigner = [&](const char* name, unsigned offset) {
-    return keys.helper(name, tlog::type_cosignature, settings.url(offset));
+    return keys.helper(name, tlog::type_cosignature, settings.public_url(offset));
   };
   DAYMARK_TRY(order::WitnessSpec witness, cosigner(key::witness, port::witness));
   spec.witnesses.push_back(std::move(witness));
@@ -121,26 +127,19 @@ Outcome<std::vector<Byte>> make_charter(KeyMaker& keys, const Settings& settings
   // The witness and the beacon run on this machine, whoever holds the parties' keys.
   spec.trial = true;
   spec.bounds = order::default_bounds(spec.edition);
-  spec.silence = {order::OnSilence::observe, days(30), now + sunset_after};
+  spec.silence = {order::OnSilence::observe, days(30), now + authority::charter_term};
   spec.emergency_chip_hours = 8;
-  DAYMARK_CHECK(add_parties(spec, keys));
+  DAYMARK_CHECK(add_parties(spec, keys, !first.metering_only));
+  DAYMARK_TRY(spec.logs.emplace_back(), keys.log(first.log_origin));
   DAYMARK_CHECK(add_helpers(spec, keys, settings));
   if (first.owner_controlled) order::apply_owner_profile(spec);
+  if (first.metering_only) {
+    spec.name = metering_name;
+    spec.trial = false;
+    for (const order::OrderKind kind : order::restricting_kinds)
+      spec.quorums[kind] = {};
+  }
   return order::charter_new(spec, random);
-}
-
-/// On a non-loopback address the authority uses TLS, with a certificate that its clients pin.
-Outcome<void> make_identity(const Directory& directory, Settings& settings) {
-  DAYMARK_TRY(const net::Url url, about(net::parse_url(settings.url()), "--listen"));
-  if (net::is_loopback(url)) return {};
-  // Certificates use the system clock, even in a simulation.
-  DAYMARK_TRY(const net::MadeCertificate made,
-              net::make_certificate(url.host, SystemClock().now()));
-  DAYMARK_CHECK(write_text(directory.certificate(), made.certificate));
-  DAYMARK_CHECK(write_new_file(directory.certificate_key(), bytes_of(made.key), FileMode::secret));
-  DAYMARK_TRY(const Digest pin, net::certificate_pin(made.certificate));
-  settings.tls_pin = to_hex(pin);
-  return {};
 }
 
 }  // namespace
@@ -212,7 +211,8 @@ Outcome<void> create_installation_with(const Directory& directory, Settings sett
   fs::remove_all(staging.root(), failed);
   DAYMARK_CHECK(make_folder(staging.keys()));
   fs::permissions(staging.keys(), fs::perms::owner_all, failed);
-  DAYMARK_CHECK(make_identity(staging, settings));
+  DAYMARK_CHECK(refresh_certificate(staging, settings, now));
+  DAYMARK_CHECK(save_trust(staging, {{}, {}, first.tls_ca}));
   KeyMaker keys(staging.keys(), first.parties, random);
   DAYMARK_TRY(const std::vector<Byte> charter, make_charter(keys, settings, now, random, first));
   DAYMARK_CHECK(write_file(staging.charter(), charter));

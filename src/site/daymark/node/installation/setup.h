@@ -34,6 +34,9 @@ inline constexpr const char* beacon = "beacon";
 /// The name of a charter whose keys were all generated on one machine.
 inline constexpr const char* trial_name = "Trial on one machine";
 
+/// The name of a charter that one organisation runs alone, only to meter its GPUs.
+inline constexpr const char* metering_name = "Metering fleet";
+
 /// The beacon's location, in the form that charters use.
 [[nodiscard]] order::PlaceE7 place_of(const Settings& settings);
 
@@ -81,6 +84,9 @@ struct FirstCharter {
   std::string parties;            ///< As for create_installation.
   bool owner_controlled = false;  ///< Use the owner-controlled profile (docs/spec/charter.md).
   order::Edition edition = order::newest_edition;
+  bool metering_only = false;   ///< Use the metering profile, which is not a trial.
+  std::string log_origin = {};  ///< The default is a random name.
+  std::string tls_ca = {};      ///< The certificates for Verification::ca_file.
 };
 
 /// Like create_installation, with a choice of profile.

@@ -23,6 +23,7 @@
 #include "daymark/node/installation/optional_services.h"
 #include "daymark/node/installation/ports.h"
 #include "daymark/node/installation/setup.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/order/named.h"
 
 namespace daymark::installation {
@@ -58,7 +59,7 @@ class Start {
     DAYMARK_TRY(options_.log_vkey, read_log_vkey(directory_));
     DAYMARK_CHECK(use_charter(read_current_charter(directory_)));
     net::HttpAccess access;
-    access.trust.pin = settings_.authority_pin();
+    access.trust = trust_of(directory_, settings_);
     DAYMARK_TRY(access.bearer, authority::read_credential(client_credential()));
     authority_.emplace(settings_.authority(), std::move(access));
     return {};
@@ -66,15 +67,16 @@ class Start {
 
   Outcome<void> start_servers() {
     if (settings_.joined) {
-      if (settings_.joined->duty == NodeRole::host) return {};
-      return add(helper_part(directory_, settings_, options_));
+      for (supervisor::Part& part : helper_parts(directory_, settings_, options_))
+        DAYMARK_CHECK(add(std::move(part)));
+      return {};
     }
     DAYMARK_CHECK(wait_for_port());
     for (supervisor::Part& part : servers_under(directory_, settings_, options_, charter_))
       DAYMARK_CHECK(add(std::move(part)));
     // No credential is sent until the server on our port has shown that it serves this fleet.
     DAYMARK_CHECK(wait_for("authority", [&] {
-      return check_same_fleet(directory_, settings_.url(), settings_.tls_pin).has_value();
+      return check_same_fleet(directory_, settings_.url(), {{}, settings_.tls_pin}).has_value();
     }));
     DAYMARK_CHECK(use_charter(authority_->charter()));
     return save_current_charter(directory_, encoded_charter_);
@@ -99,20 +101,15 @@ class Start {
     return wait_for("host", [&] { return first.identify().has_value(); });
   }
 
-  /// Registers the address of our beacon, or of the service with which we joined a fleet. A joined
+  /// Registers the address of our beacon, or of the services with which we joined a fleet. A joined
   /// fleet may be unreachable at a later start, but it already knows the address by then.
   void introduce_helper() {
-    using authority::HelperKind;
+    const std::vector<NodeRole> services = settings_.joined_services();
     Outcome<void> done;
-    switch (settings_.joined ? settings_.joined->duty : NodeRole::host) {
-      case NodeRole::witness: done = introduce(HelperKind::witness, 0); break;
-      case NodeRole::mirror: done = introduce(HelperKind::mirror, 0); break;
-      case NodeRole::beacon: done = introduce(HelperKind::beacon, 0); break;
-      case NodeRole::host:
-        if (is_key_in_use(directory_, key::beacon, charter_)) {
-          done = introduce(HelperKind::beacon, port::beacon);
-        }
-    }
+    for (unsigned offset = 0; done && offset < services.size(); ++offset)
+      done = introduce(services[offset], offset);
+    if (services.empty() && is_key_in_use(directory_, key::beacon, charter_))
+      done = introduce(NodeRole::beacon, port::beacon);
     if (!done) write_log(LogLevel::warning, "up", describe(done.error()));
   }
 
@@ -150,6 +147,9 @@ class Start {
     }
     context_.authority = settings_.authority();
     context_.tls_pin = settings_.authority_pin();
+    context_.tls_ca = own_ca_file(directory_, settings_);
+    context_.advertised = settings_.advertised;
+    context_.directory = directory_.root();
     context_.credential = client_credential();
     context_.charter = directory_.charter();
     context_.fingerprint = to_hex(crypto::sha256(first));
@@ -184,16 +184,20 @@ class Start {
     return {};
   }
 
-  Outcome<void> introduce(authority::HelperKind kind, unsigned offset) {
-    const bool beacon = kind == authority::HelperKind::beacon;
+  Outcome<void> introduce(NodeRole role, unsigned offset) {
+    using authority::HelperKind;
+    const bool beacon = role == NodeRole::beacon;
+    const HelperKind cosigner = role == NodeRole::mirror ? HelperKind::mirror : HelperKind::witness;
+    const HelperKind kind = beacon ? HelperKind::beacon : cosigner;
     DAYMARK_TRY(const crypto::KeyPair key,
                 crypto::read_key_pair(directory_.secret_key(authority::name_of(kind))));
-    const authority::Helper helper{kind,
-                                   key.name,
-                                   crypto::ed25519_public(key.sign),
-                                   beacon ? settings_.endpoint(offset) : settings_.url(offset),
-                                   place_of(settings_),
-                                   peers_.clock->now()};
+    const authority::Helper helper{
+        kind,
+        key.name,
+        crypto::ed25519_public(key.sign),
+        beacon ? settings_.public_endpoint(offset) : settings_.public_url(offset),
+        place_of(settings_),
+        peers_.clock->now()};
     return authority_->post_helper(authority::sign_helper(helper, key.sign));
   }
 

@@ -214,13 +214,15 @@ void add_fleet_losses(const Directory& directory, std::vector<Loss>& out) {
 
 void add_service_loss(const Directory& directory, const Settings& settings,
                       std::vector<Loss>& out) {
-  if (!settings.joined || settings.joined->duty == NodeRole::host) return;
-  const std::string_view role = name_of(settings.joined->duty);
-  const auto keys = crypto::read_public_keys(directory.public_key(role));
-  out.push_back(
-      {"charter", fmt::format("This machine's {}. If it was admitted, it stays in the charter "
-                              "until the parties replace it with `daymark admit NEW --replace {}`.",
-                              role, keys ? keys->name : "OLD")});
+  for (const NodeRole service : settings.joined_services()) {
+    const std::string_view role = name_of(service);
+    const auto keys = crypto::read_public_keys(directory.public_key(role));
+    out.push_back(
+        {"charter",
+         fmt::format("This machine's {}. If it was admitted, it stays in the charter "
+                     "until the parties replace it with `daymark admit NEW --replace {}`.",
+                     role, keys ? keys->name : "OLD")});
+  }
 }
 
 Outcome<void> remove_own_files(const Directory& directory) {

@@ -5,6 +5,7 @@
 #include "daymark/authority/client.h"
 #include "daymark/base/file.h"
 #include "daymark/cbor/encode.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/usage/billing/collection.h"
 
 namespace daymark::installation {
@@ -35,7 +36,7 @@ Outcome<ByteArray<32>> wrap_usage_key(const Directory& directory, const Context&
   DAYMARK_TRY(crypto::ExchangeSecretKey key, crypto::read_opening_key(directory.usage_key()));
   const ByteArray<32> secret = random.draw<32>();
   std::ranges::transform(key.bytes, secret, key.bytes.begin(), std::bit_xor<Byte>());
-  const authority::AuthorityClient server(context.authority, {admin, {{}, context.tls_pin}});
+  const authority::AuthorityClient server(context.authority, {admin, trust_of(context)});
   DAYMARK_CHECK(server.post("/usage/wrapped-key",
                             cbor::encode([&](cbor::Writer& out) { out.put_bytes(key.bytes); }),
                             "application/cbor"));
