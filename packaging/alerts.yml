@@ -67,3 +67,14 @@ groups:
         expr: daymark_problem == 1
         for: 5m
         annotations: {summary: "The authority at {{ $labels.instance }} reports {{ $labels.code }}. For the fix, run: daymark doctor"}
+      - alert: DaymarkExpiryDue
+        expr: daymark_expiry_due_timestamp_seconds{kind!="backup"} < time() and on (job, instance) daymark_log_entries
+        for: 15m
+        annotations: {summary: "The authority's {{ $labels.kind }} will soon expire. For the date and the fix, run: daymark doctor"}
+      - alert: DaymarkWatchEvent
+        expr: daymark_watch_events > 0
+        annotations: {summary: "The watcher at {{ $labels.instance }} has events of the kind {{ $labels.kind }}. Its log has the details"}
+      - alert: DaymarkWatchUndelivered
+        expr: daymark_watch_undelivered > 0
+        for: 15m
+        annotations: {summary: "The watcher at {{ $labels.instance }} cannot deliver to its {{ $labels.destination }}. On that machine, run: daymark doctor"}

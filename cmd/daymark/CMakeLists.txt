@@ -1,7 +1,7 @@
 # The program. With DAYMARK_ALL_COMMANDS off, which is how script/demo builds it, the optional sources and the modules that only they
 # use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
 # linked, so nothing is compiled twice.
-set(optional_names audit/ catalog/ conformance/ demo/ dossier/ fleet/ pod/ redteam/ seal/ stocktake/ twin/ unseal/ common/answer_printer
+set(optional_names audit/ catalog/ conformance/ demo/ dossier/ fleet/ pod/ redteam/ seal/ stocktake/ twin/ unseal/ watch/ common/answer_printer
   common/file_kind_optional common/inventory_input evidence/compare gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake locate/probe locate/respond log/monitor
   usage/classify)
 list(JOIN optional_names "|" optional_pattern)

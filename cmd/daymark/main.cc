@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "common/authority_access.h"
 #include "common/command_tree.h"
 #include "common/commands.h"
 #include "common/file_kind.h"
@@ -43,6 +44,8 @@ constexpr auto families = std::to_array<Family>({
     {"uninstall", daymark::cli::add_uninstall},
     {"doctor", daymark::cli::add_doctor},
     {"inbox", daymark::cli::add_inbox},
+    {"login", daymark::cli::add_login},
+    {"watch", daymark::cli::add_watch},
     {"firmware", daymark::cli::add_firmware},
     {"gate", daymark::cli::add_gate},
     {"status", daymark::cli::add_status},
@@ -140,6 +143,7 @@ int run(const Words& typed) {
   Session session;
   session.add_options(app);
   add_commands(app, session, typed);
+  daymark::cli::add_login_keys(app);
   daymark::cli::guard_outputs(app, session);
   const Words words = resolve_verify(app, typed);
   try {

@@ -89,6 +89,10 @@ void add_unseal(CLI::App& app, Session& session) {
   add_omitted(app, session, {"unseal"});
 }
 
+void add_watch(CLI::App& app, Session& session) {
+  add_omitted(app, session, {"watch"});
+}
+
 void add_evidence_compare(CLI::App& evidence, Session& session) {
   add_omitted(evidence, session, {"compare"});
 }

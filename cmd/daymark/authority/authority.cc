@@ -48,7 +48,29 @@ void add_peer_url(const std::string& pair, authority::ServerOptions& options) {
   options.peer_urls[listed] = actual;
 }
 
-void add_peer_urls(CLI::App& command, authority::ServerOptions& options) {
+struct Intervals {
+  std::string issue;
+  std::string witness = "0s";
+};
+
+Outcome<void> apply_intervals(const Intervals& given, authority::ServerOptions& options) {
+  options.scales_issue_interval = given.issue.empty();
+  DAYMARK_TRY(options.issue_every,
+              duration_argument("--issue-every", given.issue.empty() ? "1h" : given.issue));
+  const Result<Millis> pause = parse_duration(given.witness);
+  if (!pause || *pause > seconds(5))
+    return refuse(errc::usage_wrong, "--witness-interval",
+                  "It must be from 0s to 5s, because each order waits for it.");
+  options.witness_interval = *pause;
+  return {};
+}
+
+void add_peer_options(CLI::App& command, authority::ServerOptions& options, Intervals& intervals) {
+  command
+      .add_option("--witness-interval", intervals.witness,
+                  "Least time between two requests to the same witness or mirror, up to 5s")
+      ->envname("DAYMARK_WITNESS_INTERVAL")
+      ->capture_default_str();
   const auto add = [&options](const std::vector<std::string>& pairs) {
     for (const std::string& pair : pairs)
       add_peer_url(pair, options);
@@ -127,7 +149,7 @@ std::function<double(const std::string&)> catalogue_peaks() {
 void add_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<authority::ServerOptions>();
   auto leader = std::make_shared<AuthorityAccess>();
-  auto every = std::make_shared<std::string>("1h");
+  auto every = std::make_shared<Intervals>();
   auto size = std::make_shared<FleetSizeOptions>();
   CLI::App* command = family.add_subcommand(
       "serve", "Run the authority, which accepts, publishes and distributes orders");
@@ -141,17 +163,16 @@ void add_serve(CLI::App& family, Session& session) {
   command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
   add_server_limits(*command, *options, *size);
   add_tls_identity(*command, options->tls);
-  add_peer_urls(*command, *options);
+  add_peer_options(*command, *options, *every);
   CLI::Option* issue =
       command->add_option("--issue", options->issue_file,
                           "JSON file of licence terms. The authority drafts licences with them "
                           "when GPUs need one, and signers then add their signatures");
   command
-      ->add_option(
-          "--issue-every", *every,
-          "Minimum interval between licence batches, except for new GPUs and after an outage")
-      ->needs(issue)
-      ->capture_default_str();
+      ->add_option("--issue-every", every->issue,
+                   "Minimum interval between licence batches, except for new GPUs and after an "
+                   "outage (default: 1h, or an hour for every 7,000 GPUs)")
+      ->needs(issue);
   command->add_flag("--allow-public", options->allow_public,
                     "Allow listening on addresses other than loopback");
   command->add_flag("--insecure-cleartext", options->insecure_cleartext,
@@ -164,7 +185,7 @@ void add_serve(CLI::App& family, Session& session) {
   session.on_run(*command, [options, leader, every, size, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
     DAYMARK_CHECK(check_advertised(*options));
-    DAYMARK_TRY(options->issue_every, duration_argument("--issue-every", *every));
+    DAYMARK_CHECK(apply_intervals(*every, *options));
     DAYMARK_CHECK(apply_fleet_size(*size, *options));
     const std::unique_ptr<Clock> clock = session.clock();
     options->clock_file = session.clock_file();

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/check_new.h"
 #include "daymark/order/outside_control.h"
 #include "daymark/order/powers.h"
@@ -107,13 +108,16 @@ OrderedJson report_json(const CharterReport& report, Language language) {
           {"findings", findings_json(judgement.findings, language)},
           {"edition", static_cast<unsigned>(report.charter.edition)},
           {"trial", report.charter.trial},
+          {"metering_only", order::is_metering_only(report.charter)},
           {"advice", findings_json(judgement.advice, language)},
           {"powers", powers_json(order::charter_powers(report.charter, report.from), language)},
           {"outside_control", outside_control_json(report.charter, language)}};
 }
 
 std::string findings_text(const CharterReport& report, Language language) {
-  const std::string mark = report.charter.trial ? "trial: proves nothing to others\n" : "";
+  std::string mark = report.charter.trial ? "trial: proves nothing to others\n" : "";
+  if (order::is_metering_only(report.charter))
+    mark += "metering only: nobody can restrict the GPUs, and one organisation may hold all keys\n";
   return lines_of_findings(report.judgement.findings, language) + mark;
 }
 

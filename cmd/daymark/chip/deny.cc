@@ -60,20 +60,12 @@ struct CaseStep {
   std::string command;
 };
 
-/// The options with which a party on another machine reaches this authority.
-std::string authority_options_text(const authority::AuthorityClient& server) {
-  const net::TlsTrust& trust = server.access().trust;
-  const std::string out = "--authority " + server.url();
-  if (!trust.pin.empty()) return out + " --tls-pin " + trust.pin;
-  return trust.ca_file.empty() ? out : out + " --tls-ca " + trust.ca_file;
-}
-
 std::vector<CaseStep> next_case_steps(const client::CaseView& one,
                                       const authority::ChipDetails& details, bool is_in_batch,
                                       PartyConnection& party) {
   const std::string chip = to_hex(one.stored.chip.view());
   const std::string command = fmt::format("daymark chip deny {} --case {} {}", chip, to_hex(one.id),
-                                          authority_options_text(party.client()));
+                                          remote_options_text(party.client()));
   if (one.stored.state == CaseState::denied && details.denial_period) {
     return {{fmt::format("The denial stops the GPU from {} until {}. To end it sooner, the parties "
                          "that may sign a resume order run:",

@@ -15,10 +15,11 @@ struct Group {
 
 const std::vector<Group>& groups() {
   static const std::vector<Group> all{
-      {"Get started", {"up", "status", "why", "doctor", "console", "down", "uninstall"}},
+      {"Get started", {"up", "login", "status", "why", "doctor", "console", "down", "uninstall"}},
       {"Track GPUs and their use", {"usage", "chip", "fleet", "stocktake", "locate", "audit"}},
       {"Limit GPU use", {"order", "gate", "pod", "fence", "finding", "seal", "unseal"}},
-      {"Manage the charter and keys", {"charter", "inbox", "admit", "keygen", "signer", "maker"}},
+      {"Manage the charter and keys",
+       {"charter", "inbox", "watch", "admit", "keygen", "signer", "maker"}},
       {"Verify evidence", {"verify", "bundle", "evidence", "model", "log", "dossier"}},
       {"Run one service by hand",
        {"authority", "witness", "beacon", "host", "governor", "agent", "firmware"}},

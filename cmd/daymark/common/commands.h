@@ -51,5 +51,7 @@ void add_demo(CLI::App& app, Session& session);
 void add_uninstall(CLI::App& app, Session& session);
 void add_doctor(CLI::App& app, Session& session);
 void add_inbox(CLI::App& app, Session& session);
+void add_login(CLI::App& app, Session& session);
+void add_watch(CLI::App& app, Session& session);
 
 }  // namespace daymark::cli

@@ -36,6 +36,11 @@ std::string home_folder(const std::string& asked) {
   return std::filesystem::absolute(path, none).lexically_normal().string();
 }
 
+std::string saved_key() {
+  const auto home = home_context();
+  return home && *home ? (*home)->key : "";
+}
+
 std::vector<std::string> home_keys() {
   namespace key = installation::key;
   const installation::Directory folder(home_folder());
@@ -45,6 +50,7 @@ std::vector<std::string> home_keys() {
     std::string file = folder.secret_key(party);
     if (std::filesystem::exists(file, none)) out.push_back(std::move(file));
   }
+  if (std::string saved = saved_key(); !saved.empty()) out.push_back(std::move(saved));
   return out;
 }
 

@@ -19,7 +19,10 @@ inline constexpr const char* home_help =
 /// Returns the absolute path of `asked` or, if that is empty, of the default installation.
 [[nodiscard]] std::string home_folder(const std::string& asked = {});
 
-/// The paths of the maker, owner, regulator and authority keys in the default installation.
+/// The key that `daymark login` saved, or an empty string.
+[[nodiscard]] std::string saved_key();
+
+/// The paths of the parties' keys in the default installation, and the saved key.
 [[nodiscard]] std::vector<std::string> home_keys();
 
 /// The one GPU of `home` that has this name, serial number or chip ID prefix. Errors:

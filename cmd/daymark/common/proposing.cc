@@ -14,11 +14,6 @@ namespace daymark::cli {
 
 namespace {
 
-/// A PKCS#11 URI may have the PIN in its query.
-std::string key_name_for_messages(const std::string& key) {
-  return key.starts_with("pkcs11:") ? key.substr(0, key.find('?')) : key;
-}
-
 std::string submitted_text(const client::ProposalResult& result, Language language) {
   namespace phrase = common_phrase;
   const std::string id = to_hex(result.id);
@@ -55,7 +50,7 @@ Outcome<std::unique_ptr<PartyConnection>> PartyConnection::open(
   auto out = std::make_unique<PartyConnection>();
   out->session_ = &session;
   out->clock_ = session.clock();
-  DAYMARK_TRY(out->client_, client_of(access));
+  DAYMARK_TRY(out->client_, client_without_login(access));
   DAYMARK_TRY(out->encoded_charter_, out->client_.charter());
   DAYMARK_TRY(out->charter_,
               about(order::parse_charter(out->encoded_charter_), out->client_.url()));
@@ -106,22 +101,14 @@ Outcome<void> PartyConnection::open_keys(const std::vector<std::string>& named, 
     if (charter_.party_of(crypto::key_id(key->public_key()))) {
       keys_.push_back(std::move(key));
     } else if (!named.empty()) {
-      return refuse(
-          errc::order_signer_unknown, key_name_for_messages(name),
-          common_phrase::key_not_in_charter.format(
-              language, charter_.revision,
-              fmt::to_string(fmt::join(client::party_names(charter_, ~tlog::MemberSet{0}), ", "))));
+      return std::unexpected(unknown_key(name, charter_, language));
     }
   }
   return {};
 }
 
 std::string inbox_sign_command(const Digest& id, const authority::AuthorityClient& server) {
-  const net::TlsTrust& trust = server.access().trust;
-  const std::string out =
-      fmt::format("daymark inbox sign {} --key KEY --authority {}", to_hex(id), server.url());
-  if (!trust.pin.empty()) return out + " --tls-pin " + trust.pin;
-  return trust.ca_file.empty() ? out : out + " --tls-ca " + trust.ca_file;
+  return fmt::format("daymark inbox sign {} --key KEY {}", to_hex(id), remote_options_text(server));
 }
 
 std::string proposal_text(const client::ProposalResult& result,

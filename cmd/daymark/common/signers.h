@@ -4,6 +4,8 @@
 #include <memory>
 #include <string>
 
+#include "daymark/base/error_table.h"
+#include "daymark/order/charter.h"
 #include "daymark/token/key_opener.h"
 
 namespace daymark::cli {
@@ -16,5 +18,9 @@ class Signers : public token::KeyOpener {
  public:
   Signers();
 };
+
+/// The error for a key that the charter does not name. It never contains a PIN.
+[[nodiscard]] Failure unknown_key(const std::string& key, const order::Charter& charter,
+                                  Language language);
 
 }  // namespace daymark::cli

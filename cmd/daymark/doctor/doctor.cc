@@ -3,13 +3,17 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/signers.h"
 #include "doctor/report.h"
 #include "status/phrases.h"
 #include "status/problems.h"
 
+#include "daymark/authority/client/charter_history.h"
+#include "daymark/authority/client/proposals.h"
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/node/health/diagnosis.h"
 #include "daymark/node/installation/errors.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::cli {
@@ -21,9 +25,26 @@ struct DoctorOptions {
   std::string report_file;
 };
 
+/// A key that only a pending amendment names has no token yet, and that is no problem.
+Outcome<std::string> login_token(const installation::Context& context, UnixMillis now) {
+  const authority::AuthorityClient server(context.authority, {{}, installation::trust_of(context)});
+  DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), server.url()));
+  Signers signers;
+  DAYMARK_TRY(const auto key, signers.open(context.key));
+  DAYMARK_TRY(const authority::AuthorityClient party, client::log_in(server, charter, *key, now));
+  const bool is_named = charter.party_of(crypto::key_id(key->public_key())).has_value();
+  const bool is_future =
+      !is_named && client::fetch_amendment(party, charter).value_or(std::nullopt);
+  return is_future ? "" : party.access().bearer;
+}
+
 Outcome<health::Facts> collect_doctor_facts(const installation::Directory& directory,
                                             Clock& clock) {
   health::Probes probes = health::system_probes(clock);
+  probes.log_in = [&](const installation::Context& context) {
+    return login_token(context, clock.now()).value_or("");
+  };
   probes.drivers = [&] {
     return health::probe_drivers(
         device::open_isolated_vendors(clock, {.directory = directory.root()}));

@@ -8,6 +8,7 @@
 
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/denial.h"
+#include "daymark/authority/expiries.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
@@ -64,6 +65,26 @@ std::string inbox_section(std::string_view title, const std::string& items) {
   return items.empty() ? "" : fmt::format("{}:\n{}\n", title, items);
 }
 
+/// Sets "expiries" in `document`, and returns the lines for those that are due.
+std::string add_expiries(PartyConnection& party, nlohmann::ordered_json& document,
+                         Language language) {
+  const UnixMillis now = party.signing().now;
+  const auto report =
+      authority::fetch_problems(party.client()).value_or(authority::ProblemReport{});
+  std::string out;
+  document["expiries"] = nlohmann::ordered_json::array();
+  for (const authority::Expiry& one : authority::list_expiries(report, party.charter())) {
+    // Backups are the operator's task, and not a party's.
+    if (one.kind == authority::ExpiryKind::backup) continue;
+    document["expiries"].push_back(
+        {{"kind", name_of(one.kind)}, {"at", to_rfc3339(one.at)}, {"due", one.is_due(now)}});
+    if (one.is_due(now))
+      out += fmt::format("{} {}\n", in_language(one.text(now), language),
+                         in_language(one.fix(now), language));
+  }
+  return out;
+}
+
 Outcome<Exit> list_inbox(const InboxOptions& options, const Session& session) {
   DAYMARK_TRY(const OpenedInbox opened, open_inbox(options, session));
   const client::Signing signing = opened.party->signing();
@@ -93,7 +114,10 @@ Outcome<Exit> list_inbox(const InboxOptions& options, const Session& session) {
                          "ID` or `daymark inbox decline ID`.\n";
   if (hidden != 0) text += fmt::format("Declined by you: {}. Add --all to list them.\n", hidden);
   text += client::open_case_lines(opened.party->client());
-  session.print({{"parties", client::party_names(signing.charter, own)}, {"items", items}}, text);
+  nlohmann::ordered_json out{{"parties", client::party_names(signing.charter, own)},
+                             {"items", items}};
+  text += add_expiries(*opened.party, out, session.language());
+  session.print(out, text);
   return Exit::success;
 }
 
@@ -236,7 +260,7 @@ void add_inbox(CLI::App& app, Session& session) {
   family->require_subcommand(0, 1);
   family->add_flag("--all", options->all, "Also list the items that you have declined");
   add_inbox_options(*family, *options);
-  family->footer("Example: daymark inbox --key owner.key --authority URL --tls-pin PIN");
+  family->footer("Example: daymark inbox --key owner.key");
   family->final_callback([family, options, &session] {
     if (!family->get_subcommands().empty()) return;
     session.run([&] { return list_inbox(*options, session); });
@@ -245,7 +269,7 @@ void add_inbox(CLI::App& app, Session& session) {
   CLI::App* show = family->add_subcommand("show", "Explain what an item does, and when");
   show->add_option("id", options->id, "The item's ID, or its first digits")->required();
   add_inbox_options(*show, *options);
-  show->footer("Example: daymark inbox show 4f1c --key owner.key --authority URL --tls-pin PIN");
+  show->footer("Example: daymark inbox show 4f1c --key owner.key");
   session.on_run(*show, [options, &session] { return show_inbox_item(*options, session); });
 
   CLI::App* sign = family->add_subcommand(
@@ -254,15 +278,14 @@ void add_inbox(CLI::App& app, Session& session) {
   add_end_fence_option(*sign, options->ends_fence);
   session.add_yes_option(*sign);
   add_inbox_options(*sign, *options);
-  sign->footer("Example: daymark inbox sign 4f1c… --key owner.key --authority URL --tls-pin PIN");
+  sign->footer("Example: daymark inbox sign 4f1c… --key owner.key");
   session.on_run(*sign, [options, &session] { return sign_inbox_items(*options, session); });
 
   CLI::App* decline = family->add_subcommand(
       "decline", "Decline to sign an item. The other parties can still sign it");
   decline->add_option("id", options->id, "The item's ID, or its first digits")->required();
   add_inbox_options(*decline, *options);
-  decline->footer(
-      "Example: daymark inbox decline 4f1c --key owner.key --authority URL --tls-pin PIN");
+  decline->footer("Example: daymark inbox decline 4f1c --key owner.key");
   session.on_run(*decline, [options, &session] { return decline_inbox_item(*options, session); });
 }
 

@@ -19,6 +19,7 @@ struct KeygenOptions {
   std::string name;
   std::string folder = ".";
   std::string token;
+  std::string origin;
   bool spare = false;
 };
 
@@ -59,8 +60,9 @@ Outcome<Exit> keygen(const KeygenOptions& options, const Session& session) {
   if (!options.token.empty()) return keygen_on_token(options, session);
   if (options.spare) DAYMARK_CHECK(check_spare(options));
   crypto::SystemRandom random;
-  const crypto::KeyPair keys = crypto::generate_keys(options.name, random);
-  DAYMARK_CHECK(crypto::write_keys(keys, options.folder));
+  const crypto::KeyPair keys =
+      crypto::generate_keys(options.origin.empty() ? options.name : options.origin, random);
+  DAYMARK_CHECK(crypto::write_log_keys(keys, options.folder, options.name));
   const crypto::PublicKeys shown = crypto::public_keys(keys);
   const std::string stem = options.folder + "/" + options.name;
   const tlog::NoteSigner signer{keys.name, keys.sign};
@@ -102,6 +104,12 @@ void add_keygen(CLI::App& app, Session& session) {
                  "Also create NAME-spare.key and NAME-spare.pub, with which a party can replace a "
                  "lost key")
       ->excludes(token);
+  command
+      ->add_option(
+          "--origin", options->origin,
+          "For a log's key: the log's public name, such as example.org/fleet (default: NAME)")
+      ->excludes(token)
+      ->excludes("--spare");
   command->footer("Example: daymark keygen regulator-a --out keys");
   session.on_run(*command, [options, &session] { return keygen(*options, session); });
 }

@@ -2,9 +2,11 @@
 #include "common/arguments.h"
 #include "common/home.h"
 #include "common/stop_flag.h"
+#include "log/monitor_context.h"
 #include "log/subcommands.h"
 #include <fmt/format.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/monitor/log_watcher.h"
@@ -23,6 +25,7 @@ struct MonitorCommand {
   std::string key;
   std::string every = "30s";
   bool once = false;
+  AuthorityAccess authority;  ///< It has no options of its own, and so uses the saved context.
 };
 
 constexpr std::size_t policy_size_max = 16'384;
@@ -35,7 +38,7 @@ Outcome<monitor::MonitorOptions> options_of(const MonitorCommand& command) {
     DAYMARK_TRY(out.policy, read_text(command.policy, policy_size_max));
   }
   for (const std::string& text : command.chips) {
-    DAYMARK_TRY(const ChipId chip, resolve_chip(text));
+    DAYMARK_TRY(const ChipId chip, resolve_chip(text, command.authority));
     out.following.chips.push_back(chip);
   }
   if (command.key.empty()) return out;
@@ -94,12 +97,31 @@ Outcome<Exit> watch_on(monitor::LogWatcher& watch, Clock& clock, Millis every,
   return exit_of(!alarmed);
 }
 
-Outcome<Exit> run_monitor(const MonitorCommand& command, const Session& session) {
+bool is_same_fleet(const std::string& saved_file, ByteView given) {
+  const std::vector<Byte> saved =
+      read_file(saved_file, order::charter_size_max).value_or(std::vector<Byte>());
+  const Result<order::Charter> a = order::parse_charter(saved);
+  const Result<order::Charter> b = order::parse_charter(given);
+  return a && b && a->fleet == b->fleet;
+}
+
+Outcome<Exit> run_monitor(MonitorCommand command, const Session& session) {
+  const auto home = home_context().value_or(std::nullopt);
+  if (command.charter.empty() && command.policy.empty()) {
+    if (!home)
+      return refuse(errc::usage_wrong, {},
+                    "Specify --charter or --policy, or run `daymark login` first.");
+    command.charter = home->charter;
+  }
+  if (command.key.empty() && home && home->key.starts_with('/') && command.policy.empty())
+    command.key = home->key;
   DAYMARK_TRY(const Millis every, duration_argument("--every", command.every));
   const std::unique_ptr<Clock> clock = session.clock();
   DAYMARK_TRY(monitor::MonitorOptions main, options_of(command));
   monitor::WatcherOptions options = command.watcher;
   options.charter_name = command.charter;
+  if (home && is_same_fleet(home->charter, main.charter))
+    use_saved_context(*home, [&] { return client_of(command.authority); }, options, main);
   DAYMARK_TRY(monitor::LogWatcher watch,
               monitor::LogWatcher::open(std::move(options), std::move(main), *clock));
   return command.once ? watch_once(watch, *clock, session)
@@ -111,8 +133,9 @@ Outcome<Exit> run_monitor(const MonitorCommand& command, const Session& session)
 void add_log_monitor(CLI::App& family, Session& session) {
   auto options = std::make_shared<MonitorCommand>();
   CLI::App* command = family.add_subcommand("monitor", "Follow a log and raise alerts");
-  CLI::Option* charter =
-      command->add_option("--charter", options->charter, "File of the fleet's first charter");
+  CLI::Option* charter = command->add_option("--charter", options->charter,
+                                             "File of the fleet's first charter (default: that of "
+                                             "the installation or of `daymark login`)");
   CLI::Option* policy = command->add_option(
       "--policy", options->policy,
       "tlog-policy file, instead of --charter. Only the log's heads and entries are then verified");
@@ -120,11 +143,18 @@ void add_log_monitor(CLI::App& family, Session& session) {
   command->add_option("--dir", options->watcher.directory, "Directory for the monitor's state")
       ->required();
   command
-      ->add_option(
-          "--log-url", options->watcher.log_urls,
-          "URL of the log. If the charter lists several logs, repeat this option in the same order")
+      ->add_option("--log-url", options->watcher.log_urls,
+                   "URL of the log or of a mirror (default: the saved authority). If the charter "
+                   "lists several logs, repeat this option in the same order")
       ->expected(1)
       ->take_all();
+  command
+      ->add_option("--tls-ca", options->watcher.trust.ca_file,
+                   "File of CA certificates to trust for --log-url")
+      ->envname("DAYMARK_TLS_CA");
+  command->add_option("--tls-pin", options->watcher.trust.pin, "TLS pin of the server at --log-url")
+      ->envname("DAYMARK_TLS_PIN");
+  options->authority.command = command;
   command->add_option("--chip", options->chips,
                       std::string("A GPU to follow (repeatable): its ") + chip_help);
   command->add_option("--key", options->key,
@@ -142,10 +172,7 @@ void add_log_monitor(CLI::App& family, Session& session) {
   command->footer(
       "Example: daymark log monitor --charter fleet.charter --dir watch --key owner.key "
       "--log-url http://127.0.0.1:7100 --chip 5c1f… --once --json");
-  command->callback([options, &session, charter, policy] {
-    if (charter->count() + policy->count() == 0) throw CLI::RequiredError("--charter or --policy");
-    session.run([&] { return run_monitor(*options, session); });
-  });
+  session.on_run(*command, [options, &session] { return run_monitor(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -328,11 +328,17 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   Signers signers;
-  DAYMARK_TRY(const auto key, signers.open(options.key));
+  const std::string key_name = options.key.empty() ? saved_key() : options.key;
+  if (key_name.empty())
+    return refuse(errc::usage_wrong, "--key",
+                  "Specify the owner's key, or run `daymark login` with it.");
+  DAYMARK_TRY(const auto key, signers.open(key_name));
   order::AppealSource source{charter.fleet, {}, session.clock()->now(), options.text};
   DAYMARK_TRY(source.order, hex_argument<32>("ORDER", options.order));
   DAYMARK_TRY(const std::vector<Byte> entry, order::make_appeal(source, *key));
   DAYMARK_CHECK(about(order::read_appeal_entry(entry), "--text"));
+  if (!charter.party_of(crypto::key_id(key->public_key())))
+    return std::unexpected(unknown_key(key_name, charter, session.language()));
   if (!options.out.empty()) {
     DAYMARK_CHECK(about(order::verify_appeal(entry, charter), "--key"));
     DAYMARK_CHECK(write_file(options.out, entry));
@@ -506,8 +512,9 @@ void add_appeal(CLI::App& family, Session& session) {
       "appeal", "Appeal against a suspension with a public statement from the owner");
   command->add_option("order", options->order, "Hash of the suspension order")->required();
   add_authority_options(*command, options->authority);
-  command->add_option("--key", options->key, std::string("The owner's signing key: ") + signer_help)
-      ->required();
+  command->add_option(
+      "--key", options->key,
+      std::string("The owner's signing key (default: that of `daymark login`): ") + signer_help);
   command->add_option("--text", options->text, "Text of the appeal, which is public")->required();
   command->add_option("--charter", options->charter,
                       "Charter file (default: fetch the charter from the authority)");

@@ -1,6 +1,7 @@
 // daymark signer run: signs the licence batches that comply with a rules file.
 #include "common/authority_access.h"
 #include "common/commands.h"
+#include "common/home.h"
 #include "common/signers.h"
 #include "common/stop_flag.h"
 #include <fmt/format.h>
@@ -11,6 +12,7 @@
 #include "daymark/base/log.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
+#include "daymark/node/installation/directory.h"
 #include "daymark/order/signing_rules.h"
 
 namespace daymark::cli {
@@ -33,7 +35,12 @@ std::string poll_text(const Outcome<std::optional<client::SignedBatch>>& result)
                      batch->issued ? "it has been issued" : "it needs more signatures");
 }
 
-Outcome<Exit> run_signer(const SignerOptions& options, const Session& session) {
+Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
+  if (options.key.empty()) options.key = saved_key();
+  if (options.key.empty())
+    return refuse(errc::usage_wrong, "--key",
+                  "Specify a party's key, or run `daymark login` with it.");
+  if (options.rules.empty()) options.rules = installation::Directory(home_folder()).rules();
   constexpr std::size_t rules_size_max = 65'536;
   DAYMARK_TRY(const std::string text, read_text(options.rules, rules_size_max));
   auto rules = order::parse_signing_rules(text);
@@ -44,7 +51,7 @@ Outcome<Exit> run_signer(const SignerOptions& options, const Session& session) {
   }
   Signers signers;
   DAYMARK_TRY(const auto key, signers.open(options.key));
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  DAYMARK_TRY(const authority::AuthorityClient client, client_without_login(options.authority));
   const std::unique_ptr<Clock> clock = session.clock();
   client::AutomaticSigner signer(client, *key, *std::move(rules), *clock);
   StopFlag stop;
@@ -74,12 +81,12 @@ void add_signer(CLI::App& app, Session& session) {
   auto options = std::make_shared<SignerOptions>();
   CLI::App* command = family->add_subcommand(
       "run", "Sign licence batches that comply with a rules file, and nothing else");
-  command->add_option("--key", options->key, std::string("The party's signing key: ") + signer_help)
-      ->required();
-  command
-      ->add_option("--rules", options->rules,
-                   "JSON file of signing rules (see docs/reference/settings.md)")
-      ->required();
+  command->add_option(
+      "--key", options->key,
+      std::string("The party's signing key (default: that of `daymark login`): ") + signer_help);
+  command->add_option("--rules", options->rules,
+                      "JSON file of signing rules (see docs/reference/settings.md; default: "
+                      "rules.json in the installation directory)");
   add_authority_options(*command, options->authority);
   command
       ->add_option("--poll-ms", options->poll_ms,

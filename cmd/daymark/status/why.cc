@@ -70,25 +70,18 @@ void add_future(GpuView& view, const Outcome<authority::AuthorityClient>& server
 }
 
 /// The authority's descriptions of the orders that restrict the GPU.
-Outcome<Json> restricting_orders_json(const WhyOptions& options, const health::GpuFacts& gpu,
-                                      const Session& session) {
+Outcome<Json> restricting_orders_json(const WhyOptions& options, const health::GpuFacts& gpu) {
   const std::vector<Digest> hashes = node::restricting_orders(gpu.state->status.status);
-  AuthorityAccess access = options.authority;
+  const AuthorityAccess& access = options.authority;
   Json out = Json::array();
   if (hashes.empty() || (access.url.empty() && gpu.chip.name.empty())) {
     for (const Digest& hash : hashes)
       out.push_back({{"hash", to_hex(hash)}});
     return out;
   }
-  if (access.url.empty()) {
-    DAYMARK_TRY(const installation::Context home, required_home(session.language()));
-    access.url = home.authority;
-    if (access.credential_file.empty()) access.credential_file = home.credential;
-    if (access.trust.pin.empty()) access.trust.pin = home.tls_pin;
-  }
-  DAYMARK_TRY(const net::HttpAccess http, http_access_of(access));
+  DAYMARK_TRY(const authority::AuthorityClient server, client_of(access));
   SystemClock clock;
-  return health::look_up_orders({access.url, http}, gpu, health::system_probes(clock));
+  return health::look_up_orders({server.url(), server.access()}, gpu, health::system_probes(clock));
 }
 
 Outcome<Exit> explain_own_gpu(const WhyOptions& options, const std::string& socket,
@@ -101,7 +94,7 @@ Outcome<Exit> explain_own_gpu(const WhyOptions& options, const std::string& sock
                   status_phrase::wrong_governor.format(language, socket, id, options.chip));
   }
   DAYMARK_TRY(GpuView view, view_of(gpu, {}, session));
-  DAYMARK_TRY(view.document["orders"], restricting_orders_json(options, gpu, session));
+  DAYMARK_TRY(view.document["orders"], restricting_orders_json(options, gpu));
   for (const Json& order : view.document["orders"])
     view.text += signers_line(order, language);
   const governor::Status& status = gpu.state->status.status;

@@ -8,6 +8,7 @@
 #include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/handover.h"
+#include "daymark/node/installation/trust.h"
 
 namespace daymark::cli {
 
@@ -31,7 +32,8 @@ Outcome<Exit> hand_party_over(HandoverOptions options, const Session& session) {
 Outcome<UnixMillis> witnessed_time(const installation::Directory& directory,
                                    const installation::Context& context, ByteView in_force) {
   DAYMARK_TRY(const authority::AuthorityClient server,
-              client_of({context.authority, context.credential, {{}, context.tls_pin}}));
+              client_without_login(
+                  {context.authority, context.credential, installation::trust_of(context)}));
   DAYMARK_TRY(const std::vector<Byte> first,
               read_file(directory.charter(), order::charter_size_max));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(in_force), "charter"));
@@ -44,7 +46,8 @@ Outcome<void> delete_handed_over(const installation::Directory& directory,
                                  const installation::Context& context, Clock& clock,
                                  installation::HandoverWait& wait) {
   const auto fetch = [&]() -> Outcome<installation::CharterInForce> {
-    const authority::AuthorityClient server(context.authority, {{}, {{}, context.tls_pin}});
+    const authority::AuthorityClient server(context.authority,
+                                            {{}, installation::trust_of(context)});
     installation::CharterInForce out;
     DAYMARK_TRY(out.encoded, server.charter());
     if (const auto time = witnessed_time(directory, context, out.encoded)) out.witnessed_at = *time;

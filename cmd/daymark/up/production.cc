@@ -7,7 +7,9 @@
 #include "common/profile_option.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client/disclosures.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
 #include "daymark/base/text.h"
 #include "daymark/locate/errors.h"
 #include "daymark/node/health/probes.h"
@@ -17,6 +19,7 @@
 #include "daymark/node/installation/party_access.h"
 #include "daymark/node/installation/production.h"
 #include "daymark/node/installation/state_files.h"
+#include "daymark/node/installation/trust.h"
 
 namespace daymark::cli {
 
@@ -61,7 +64,8 @@ class ProductionRun {
       session_.print(document_, text_ + "\nNothing was changed.\n");
       return exit_of(is_ready);
     }
-    for (const order::Party& party : party_->charter().party_list())
+    DAYMARK_TRY(const order::Charter next, about(order::parse_charter(plan.charter), "charter"));
+    for (const order::Party& party : next.party_list())
       DAYMARK_CHECK(installation::check_party_access(access_of(party)));
     if (amends) {
       DAYMARK_TRY(const std::string result,
@@ -71,7 +75,7 @@ class ProductionRun {
     } else {
       text_ += "\nThe charter in force already has all of this.\n";
     }
-    DAYMARK_CHECK(write_access());
+    DAYMARK_CHECK(write_access(next));
     session_.print(document_, text_);
     return Exit::success;
   }
@@ -85,7 +89,9 @@ class ProductionRun {
                     "run this command on the authority's machine, while `daymark up` is running");
     }
     context_ = *context;
-    const AuthorityAccess access{context_.authority, context_.credential, {{}, context_.tls_pin}};
+    public_url_ = settings.public_url();
+    const AuthorityAccess access{context_.authority, context_.credential,
+                                 installation::trust_of(context_)};
     DAYMARK_TRY(const std::vector<Byte> encoded, load_charter({}, access));
     DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
     const std::vector<std::string> keys =
@@ -111,8 +117,8 @@ class ProductionRun {
     };
     return installation::plan_production(
         request,
-        {signing.charter, requests, local, context_.authority, installation::cosigner_responds,
-         pings, signing.now, installation::is_enforcing(home_)},
+        {signing.charter, requests, local, public_url_, installation::cosigner_responds, pings,
+         signing.now, installation::is_enforcing(home_)},
         signing.random);
   }
 
@@ -161,19 +167,27 @@ class ProductionRun {
     return installation::Directory(fmt::format("{}/{}", access_root(), party.name));
   }
 
-  Outcome<void> write_access() {
-    for (const order::Party& party : party_->charter().party_list()) {
+  Outcome<void> write_access(const order::Charter& next) {
+    DAYMARK_TRY(const std::vector<Byte> first, read_file(home_.charter()));
+    for (const order::Party& party : next.party_list()) {
       const installation::Directory out = access_of(party);
       DAYMARK_CHECK(installation::write_party_access(home_, context_, out));
+      DAYMARK_CHECK(client::save_amendments(party_->client(), first, out.disclosures()));
       document_["access"][std::string(party.name)] = out.root();
     }
     constexpr const char* signer =
         "daymark signer run --key authority.key --rules ~/.daymark/rules.json";
     document_["signer_command"] = signer;
+    const std::string options = remote_options_text(party_->client());
+    const std::string login =
+        fmt::format("daymark login {} --fingerprint {} --key KEY",
+                    options.substr(options.find(' ') + 1), context_.fingerprint);
+    document_["login_command"] = login;
     text_ += fmt::format(
-        "\nEach party has an access directory in {}, with the authority's address and TLS pin.\n"
-        "The party copies it to ~/.daymark on its own machine.\n",
-        access_root());
+        "\nEach party logs in on its own machine:\n  {}\n"
+        "Or it copies its access directory from {} to ~/.daymark, and runs `daymark login --key "
+        "KEY`.\n",
+        login, access_root());
     text_ +=
         installation::is_enforcing(home_)
             ? "Licences stop unless the holder of authority.key starts this command before the\n"
@@ -188,6 +202,7 @@ class ProductionRun {
   const Session& session_;
   installation::Directory home_;
   installation::Context context_;
+  std::string public_url_;
   std::unique_ptr<PartyConnection> party_;
   nlohmann::ordered_json document_;
   std::string text_;
@@ -197,10 +212,10 @@ class ProductionRun {
 
 void add_up_production(CLI::App& up, Session& session) {
   auto options = std::make_shared<ProductionOptions>();
-  CLI::App* command = up.add_subcommand(
-      "production",
-      "Turn a trial into a production fleet: hand over all keys and admit independent witnesses, "
-      "mirrors and beacons in one amendment");
+  CLI::App* command = up.add_subcommand("production",
+                                        "Turn a trial or a metering fleet into a production fleet: "
+                                        "hand over all keys and admit independent witnesses, "
+                                        "mirrors and beacons in one amendment");
   command->add_option(
       "--parties", options->request.parties,
       "Directory with the parties' public keys: owner.pub, maker.pub, regulator.pub, "

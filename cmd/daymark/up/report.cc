@@ -20,6 +20,7 @@
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/gpu_update.h"
 #include "daymark/node/installation/local_roles.h"
+#include "daymark/order/charter_arithmetic.h"
 
 namespace daymark::cli {
 
@@ -115,6 +116,7 @@ std::string headline(const UpReport& report) {
 /// Says which parties' keys are on this machine, and explains the limits of a trial charter.
 std::string charter_note(const UpReport& report) {
   const Language language = report.language;
+  if (order::is_metering_only(report.charter)) return up_phrase::metering_only.format(language);
   if (report.started.settings.joined) return {};
   const auto held = installation::held_parties(report.directory, report.charter);
   if (report.charter.trial && held.size() == report.charter.party_count) {
@@ -165,6 +167,11 @@ std::string up_problems_text(const UpReport& report) {
   return out;
 }
 
+std::string public_address(const UpReport& report) {
+  const installation::Settings& settings = report.started.settings;
+  return settings.joined ? settings.authority() : settings.public_url();
+}
+
 std::string next_steps_text(const UpReport& report) {
   std::string out = up_phrase::next_steps.format(report.language);
   // A new terminal may not inherit DAYMARK_HOME.
@@ -210,6 +217,8 @@ nlohmann::ordered_json report_json(const UpReport& report) {
            {"stops_without_licence", !observes},
            {"terms", nullptr},
            {"problems", problems}};
+  out["url"] = public_address(report);
+  out["metering_only"] = order::is_metering_only(report.charter);
   out["gpu_problems"] = Json::array();
   for (const Failure& why : started.survey.problems) {
     out["gpu_problems"].push_back(
@@ -232,9 +241,9 @@ std::string report_text(const UpReport& report) {
   table.add_row({up_phrase::charter.format(language), context.charter});
   table.add_row({up_phrase::fingerprint.format(language), context.fingerprint});
   table.add_row({up_phrase::services.format(language), services_text(report)});
-  table.add_row({up_phrase::address.format(language), context.authority});
+  table.add_row({up_phrase::address.format(language), public_address(report)});
   std::string out = headline(report) + table.str();
-  if (!report.started.settings.chips.empty()) {
+  if (!report.started.settings.chips.empty() && !order::is_metering_only(report.charter)) {
     out += limits_of(report).format(language, report.directory.terms(),
                                     to_rfc3339(report.started.limited_from));
   }

@@ -8,7 +8,6 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
-#include "common/profile_option.h"
 #include "common/stop_flag.h"
 #include "console/console.h"
 #include "pod/watch.h"
@@ -20,6 +19,7 @@
 #include <unistd.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
@@ -31,8 +31,13 @@
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/first_start.h"
 #include "daymark/node/installation/host_options.h"
+#include "daymark/node/installation/invitations.h"
 #include "daymark/node/installation/lifecycle.h"
+#include "daymark/node/installation/local_roles.h"
+#include "daymark/node/installation/metering_fleet.h"
 #include "daymark/node/installation/service_detection.h"
+#include "daymark/order/charter_arithmetic.h"
+#include "daymark/order/owner_profile.h"
 #include "daymark/os/proc_fs.h"
 #include "daymark/tlog/log_disk.h"
 
@@ -44,6 +49,7 @@ struct UpOptions {
   std::string directory;
   installation::SetupOptions setup;
   installation::HostOptions host;
+  std::uint32_t hosts = 0;
   bool enforce = false;
   bool ephemeral = false;
   bool detach = false;
@@ -84,6 +90,11 @@ Outcome<void> start_enforcing(const installation::Directory& directory,
     return refuse(errc::usage_wrong, {},
                   up_phrase::enforce_on_joined_machine.format(session.language()));
   }
+  DAYMARK_TRY(const std::vector<Byte> encoded, installation::read_current_charter(directory));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  if (order::is_metering_only(charter))
+    return refuse(errc::usage_wrong, {},
+                  up_phrase::enforce_on_metering_fleet.format(session.language()));
   constexpr std::size_t usual_node = 8;
   std::size_t devices = 0;
   for (const installation::GovernedChip& chip : settings.chips)
@@ -111,10 +122,38 @@ void log_restart(const UpReport& report, const std::string& previous_authority) 
     write_log(LogLevel::info, "up", "the authority's address is now " + authority);
     return;
   }
-  write_log(LogLevel::info, "up", "the services were restarted because the GPUs have changed");
+  write_log(
+      LogLevel::info, "up",
+      "the services were restarted because the GPUs, the address or the TLS key have changed");
   std::istringstream lines(report_text(report));
   for (std::string line; std::getline(lines, line);)
     write_log(LogLevel::info, "up", line);
+}
+
+/// Writes join.token for --hosts, and returns what to say about it.
+Outcome<std::string> invite_hosts(const UpReport& report, std::uint32_t hosts, Random& random) {
+  const installation::InvitationRequest request{
+      report.started.settings, report.started.charter, "host", {}, hosts};
+  DAYMARK_TRY(const auto invitation,
+              installation::invite(report.directory, request, report.now, random));
+  const std::string file = report.directory.part("join.token");
+  DAYMARK_CHECK(
+      write_text(file, installation::print_token(invitation.token) + "\n", FileMode::secret));
+  return up_phrase::hosts_token.format(report.language, file, hosts,
+                                       to_rfc3339(invitation.expires));
+}
+
+Outcome<void> announce_start(const UpReport& report, std::uint32_t hosts, const Session& session,
+                             Random& random) {
+  nlohmann::ordered_json document = report_json(report);
+  std::string text = report_text(report);
+  if (hosts != 0) {
+    DAYMARK_TRY(const std::string invited, invite_hosts(report, hosts, random));
+    document["join_token"] = report.directory.part("join.token");
+    text += invited;
+  }
+  session.print(document, text);
+  return {};
 }
 
 /// Runs the installation until it is stopped.
@@ -131,6 +170,7 @@ Outcome<void> run_installation(const installation::Directory& directory, const U
               installation::open_or_create(directory, setup, clock->now(), random));
   if (options.enforce) DAYMARK_CHECK(start_enforcing(directory, opened.settings, session));
   DAYMARK_TRY(installation::PartOptions services, service_options_of(options, host, session));
+  const std::uint32_t hosts = opened.is_new ? options.hosts : 0;
   StopFlag stop;
   const net::StopSignals signals([&] { stop.set(); });
   std::jthread outage_watcher;
@@ -154,14 +194,15 @@ Outcome<void> run_installation(const installation::Directory& directory, const U
       return {};
     }
     DAYMARK_CHECK(installation::save_host_options(directory, host));
-    session.print(report_json(report), report_text(report));
+    DAYMARK_CHECK(announce_start(report, hosts, session, random));
     if (!options.no_browser) show_console(report);
     if (background) DAYMARK_CHECK(background->ready(directory.log("up")));
     outage_watcher = watch_register_outage(directory.root(), *clock);
     return {};
   };
   installation::HandoverWait handover_wait;
-  hooks.maintain = [&](const installation::Context& context) {
+  hooks.maintain = [&](const installation::Context& context) -> Outcome<void> {
+    DAYMARK_CHECK(installation::maintain_metering_fleet(directory, context, clock->now(), random));
     return delete_handed_over(directory, context, *clock, handover_wait);
   };
   const Outcome<void> ran =
@@ -177,6 +218,9 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
     return refuse(errc::usage_wrong, "--every",
                   std::string(sentence(errc::duration_malformed, session.language())));
   }
+  if (options.enforce && options.setup.metering_only)
+    return refuse(errc::usage_wrong, {},
+                  up_phrase::enforce_on_metering_fleet.format(session.language()));
   std::optional<installation::Background> background;
   if (options.detach) {
     DAYMARK_TRY(background, installation::Background::begin());
@@ -210,11 +254,47 @@ Outcome<Exit> down(const std::string& asked, const Session& session) {
   return Exit::success;
 }
 
+void add_charter_options(CLI::App& command, installation::SetupOptions& setup) {
+  const auto choose_profile = [&setup](const std::string& name) {
+    (name == "metering" ? setup.metering_only : setup.owner_controlled) = true;
+  };
+  command
+      .add_option_function<std::string>(
+          "--profile", choose_profile,
+          "Charter profile. With metering, one organisation runs a production fleet whose GPUs "
+          "nobody can restrict. "
+          "With owner-controlled, every suspension, policy, firmware order and amendment needs the "
+          "owner, and GPUs return "
+          "to observe-only mode if licences stop arriving (first start only)")
+      ->check(CLI::IsMember({std::string("metering"), std::string(order::owner_profile_name)}))
+      ->excludes("--join");
+  command
+      .add_option("--edition", setup.edition,
+                  "Edition of the charter. Choose 2 only if hosts with an earlier release must "
+                  "join (first start only; default: 3)")
+      ->check(CLI::Range(2U, 3U))
+      ->excludes("--join");
+  command
+      .add_option("--log-origin", setup.log_origin,
+                  "Public name of the fleet's log, such as example.org/fleet (first start only; "
+                  "default: a random name)")
+      ->excludes("--join");
+  command
+      .add_option("--tls-ca", setup.tls_ca,
+                  "File of CA certificates, or system, with which other machines verify the "
+                  "authority or the proxy in front of it "
+                  "(first start only; default: they pin its key)")
+      ->excludes("--join");
+}
+
 void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
   command.add_option(
       "--listen", setup.listen,
       "HOST:PORT to listen on; without --join, the next four ports are also used (first start "
       "only; default: 127.0.0.1, port 7100 or the next free range)");
+  command.add_option("--advertise", setup.advertise,
+                     "HOST, HOST:PORT or URL at which other machines reach this one, behind NAT or "
+                     "a proxy or by a DNS name (default: as in --listen)");
   command.add_option(
       "--chips", setup.chips,
       "GPUs to use: detect, simulated:N or replay:FILE (default: as at the first start, or detect, "
@@ -229,14 +309,11 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
   CLI::Option* join = command.add_option(
       "--join", setup.join,
       "Join an existing fleet with this token from `daymark up token`, or a file that contains it");
-  add_profile_option(command, setup.owner_controlled, " (first start only)")->excludes(join);
+  add_charter_options(command, setup);
   command
-      .add_option("--edition", setup.edition,
-                  "Edition of the charter. Choose 2 only if hosts with an earlier release must "
-                  "join (first start only; default: 3)")
-      ->check(CLI::Range(2U, 3U))
-      ->excludes(join);
-  command.add_option("--as", setup.role, "Role to join as: host, witness, mirror or beacon")
+      .add_option("--as", setup.role,
+                  "Role to join as: host, or one or more of witness, mirror and beacon, separated "
+                  "by commas. Each service uses the next port")
       ->needs(join)
       ->capture_default_str();
 }
@@ -249,11 +326,17 @@ void add_up(CLI::App& app, Session& session) {
       app.add_subcommand("up", "Start Daymark on this machine and monitor its GPUs");
   CLI::Option* directory = command->add_option("--dir", options->directory, home_help);
   add_setup_options(*command, options->setup);
+  command
+      ->add_option("--hosts", options->hosts,
+                   "Write a join token for this many hosts to join.token in the installation "
+                   "directory (first start only)")
+      ->check(CLI::Range(1U, machines_max))
+      ->excludes("--join");
   command->add_flag("--enforce", options->enforce,
                     "Issue licences and enforce the limits in terms.json after the notice period");
   command->add_option("--metrics,--figures", options->host.metrics,
-                      "HOST:PORT on which to serve GPU metrics for Prometheus, or off (default: as "
-                      "at the last start, or off)");
+                      "HOST:PORT on which to serve GPU metrics for Prometheus, or off. Anyone who "
+                      "reaches the address can read them (default: as at the last start, or off)");
   command
       ->add_option("--job-labels", options->host.job_labels,
                    "Whether the GPU metrics name each job, account, pod and namespace (default: as "

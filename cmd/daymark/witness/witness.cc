@@ -3,6 +3,8 @@
 #include "common/commands.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/tls_key.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/witness/service.h"
@@ -28,8 +30,15 @@ Outcome<std::vector<witness::WatchedLog>> watched_logs(const WitnessOptions& opt
   }
   std::vector<witness::WatchedLog> out;
   out.reserve(options.log_vkeys.size());
-  for (std::size_t i = 0; i < options.log_vkeys.size(); ++i)
-    out.push_back({options.log_vkeys[i], urls == 0 ? "" : options.log_urls[i], options.trust});
+  for (std::size_t i = 0; i < options.log_vkeys.size(); ++i) {
+    witness::WatchedLog& log = out.emplace_back(witness::WatchedLog{
+        options.log_vkeys[i], urls == 0 ? "" : options.log_urls[i], options.trust});
+    const Result<tlog::VerifierKey> key = tlog::parse_vkey(log.vkey);
+    if (!key) continue;  // The service reports it.
+    const std::string file =
+        options.witness.folder + "/tls-" + to_hex(crypto::key_id(key->key).bytes) + ".pin";
+    log.trust = authority::following_key_changes(log.trust, log.url, key->key, file);
+  }
   return out;
 }
 

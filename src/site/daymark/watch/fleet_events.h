@@ -1,0 +1,35 @@
+// Turns what the log and the authority say into events.
+#pragma once
+
+#include <span>
+#include <vector>
+
+#include "daymark/authority/client/amendment.h"
+#include "daymark/authority/expiries.h"
+#include "daymark/monitor/alarm.h"
+#include "daymark/watch/event.h"
+
+namespace daymark::watch {
+
+/// A failure that ends within this time is not reported.
+inline constexpr Millis failure_patience = minutes(10);
+
+/// `name_of_gpu` returns a GPU's name for people.
+[[nodiscard]] Event event_of(const monitor::Alarm& alarm,
+                             const std::function<std::string(const ChipId&)>& name_of_gpu);
+
+[[nodiscard]] Event event_of(const authority::Expiry& expiry, UnixMillis now);
+
+/// The silent hosts, and the authority's other problems.
+[[nodiscard]] std::vector<Event> events_of(const authority::ProblemReport& report);
+
+/// The open proposals, and one event for all GPUs that wait for these keys. Errors: those of
+/// client::fetch_inbox.
+[[nodiscard]] Outcome<std::vector<Event>> inbox_events(const authority::AuthorityClient& server,
+                                                       const client::Signing& signing);
+
+/// Errors: those of client::list_cases and client::fetch_case.
+[[nodiscard]] Outcome<std::vector<Event>> denial_events(const authority::AuthorityClient& server,
+                                                        const order::Charter& charter);
+
+}  // namespace daymark::watch

@@ -1,0 +1,20 @@
+// Finds the GPUs whose licence terms differ from one batch to the next. Stricter terms are a
+// restriction, but the log shows only the batch's root.
+#pragma once
+
+#include <string>
+
+#include "daymark/authority/client.h"
+#include "daymark/monitor/fleet_view.h"
+#include "daymark/watch/event.h"
+
+namespace daymark::watch {
+
+/// Compares the batch's leaves with the summary in `file`, calls `report` if any terms differ, and
+/// then saves the batch's summary. The first call only saves. `batch` is null if the log has none.
+/// Errors: those of `report`, of client::visit_leaves and of write_file.
+[[nodiscard]] Outcome<void> compare_licence_terms(
+    const authority::AuthorityClient& server, const monitor::SeenBatch* batch,
+    const std::string& file, const std::function<Outcome<void>(const Event&)>& report);
+
+}  // namespace daymark::watch

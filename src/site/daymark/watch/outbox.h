@@ -1,0 +1,59 @@
+// Remembers what the watcher has reported, and keeps each notification until it has been delivered.
+#pragma once
+
+#include <functional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/failure.h"
+#include "daymark/watch/event.h"
+
+namespace daymark::watch {
+
+/// Sends one notification, whose fields docs/reference/formats.md describes.
+using Deliver = std::function<Outcome<void>(const nlohmann::json& notification)>;
+
+/// Each change is on disk when it returns, and its error is that of write_text. Not thread-safe.
+class Outbox {
+ public:
+  /// A destination that is new gets the events that are current. One that is no longer named keeps
+  /// collecting notifications, in case it is named again. Errors: also errc::json_malformed.
+  [[nodiscard]] static Outcome<Outbox> open(std::string file,
+                                            std::span<const std::string> destinations,
+                                            UnixMillis now);
+
+  /// When the file was created.
+  [[nodiscard]] UnixMillis created() const;
+
+  /// Reports something that has happened. It stays current until a day after its deadline, and is
+  /// not repeated meanwhile.
+  [[nodiscard]] Outcome<void> add(const Event& event, UnixMillis now);
+
+  /// Replaces the conditions that `source` has found. New and changed ones are reported, and so are
+  /// those whose deadline is now less than 30, 7 or 1 days away. Missing ones are reported as
+  /// resolved.
+  [[nodiscard]] Outcome<void> update(const std::string& source, std::span<const Event> conditions,
+                                     UnixMillis now);
+
+  /// Sends the destination's notifications in order, up to the first error, which it returns.
+  [[nodiscard]] Outcome<void> deliver(const std::string& destination, const Deliver& send);
+
+  [[nodiscard]] std::size_t undelivered(const std::string& destination) const;
+
+  /// The last notification of each current event.
+  [[nodiscard]] std::vector<nlohmann::json> current() const;
+
+ private:
+  Outbox(std::string file, nlohmann::json state)
+      : file_(std::move(file)), state_(std::move(state)) {}
+
+  [[nodiscard]] Outcome<void> commit(nlohmann::json next);
+
+  std::string file_;
+  nlohmann::json state_;
+};
+
+}  // namespace daymark::watch
