@@ -3,7 +3,7 @@
 #
 # Usage: bench/hosts.sh CFF2357_PROGRAM HOSTS IDLE_SECONDS [PART…]
 #
-# The parts are baselines, fleet, postgres and enrolment, which are the default, and statements. A ratio is printed only if both of its
+# The parts are baselines, fleet, archive, postgres and enrolment, which are the default, and statements. A ratio is printed only if both of its
 # sides were measured. daymark, bench_hosts, bench_renewals, bench_statements and nginx must be in PATH.
 # docs/design/scale.md describes the method.
 # shellcheck disable=SC2016,SC2034,SC2154 # filters of jq; names shared with the sourced script
@@ -11,7 +11,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 previous=$1 hosts=$2 idle_seconds=$3
 parts=("${@:4}")
-[ $# -gt 3 ] || parts=(baselines fleet postgres enrolment)
+[ $# -gt 3 ] || parts=(baselines fleet archive postgres enrolment)
 # The packaged program uses OpenSSL's defaults. A system that prefers another curve would mostly measure that curve.
 export OPENSSL_CONF=/dev/null
 ulimit -n $((hosts + 1024))
@@ -146,7 +146,8 @@ outage() {
   start=$EPOCHREALTIME
   serve --issue "$work/terms.json"
   load await-licences
-  figure outage "every GPU renewed after a day's outage" s "$EPOCHREALTIME - $start" 60
+  figure outage "every GPU renewed after a day's outage" s "$EPOCHREALTIME - $start"
+  ratio outage renewal_time "compared with open connections" times 3
   figure outage_memory "  peak memory" MiB "$(mebibytes VmHWM)"
 }
 
@@ -158,6 +159,7 @@ fleet() {
   figure renewal "authority CPU per renewal, from request to delivery" us "$cpu * 1e6 / $gpus"
   ratio old_renewal renewal "cff2357 needs this many times as much" ratio 30
   ratio renewal pipeline "compared with one process" times 6
+  figure renewal_time "  every GPU renewed on open connections" s "$wall"
   figure sqlite "  renewals, with the hosts on the same cores" 1/s "$gpus / $wall"
   load attest-licences request
   measure renew_by_syncing
@@ -180,6 +182,34 @@ fleet() {
   measure load await-receipts await-rounds
   figure receipts "  until all receipts are stored" s "${value[order]} + $wall"
   outage
+}
+
+# A week of licences, as the authority schedules them. The hosts ask again as soon as they have their licences.
+archive() {
+  local first_bytes first_hour hour=0 batches=0 logged
+  entries() { curl -sf --cacert "$work/tls.pem" "$authority/checkpoint" | sed -n 2p; }
+  stored_bytes() { du -sB1 "$work/run/authority" | cut -f 1; }
+  new_fleet daymark "$hosts" own enrolled
+  jq '.validity_s = 7 * 86400' "$work/terms.json" >"$work/run/terms.json"
+  jq '.validity = {least: "7d", most: "7d"}' "$work/rules.json" >"$work/run/rules.json"
+  program=(daymark --clock-file "$work/clock")
+  serve --issue "$work/run/terms.json"
+  load sync request round
+  spawn signer "${program[@]}" signer run --key "$work/keys/authority.key" --rules "$work/run/rules.json" "${access[@]}"
+  load await-licences
+  while ((batches == 0 || hour - first_hour < 7 * 24)); do
+    "${program[@]}" clock advance 1h --timeout 5m >/dev/null 2>&1
+    hour=$((hour + 1)) logged=$(entries)
+    load attest-licences request round
+    while [ "$(entries)" = "$logged" ]; do
+      "${program[@]}" clock advance 1h --timeout 5m >/dev/null 2>&1
+      hour=$((hour + 1))
+    done
+    load await-licences
+    ((batches++ > 0)) || first_bytes=$(stored_bytes) first_hour=$hour
+  done
+  figure batch_interval "time between licence batches" h "($hour - $first_hour) / ($batches - 1)"
+  figure archive "  the authority's growth in 400 days, from one week" GB "($(stored_bytes) - $first_bytes) / ($hour - $first_hour) * 400 * 24 / 1e9" 40
 }
 
 postgres() {

@@ -9,6 +9,39 @@ plug_in_gpus() { # SERIAL…
   for serial; do printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-$serial" "serial $serial" "watts 400" "busy 97"; done >"$DAYMARK_FAKE_NVML"
 }
 
+# The gateway's certificate comes from a CA that stands for a public one, and its nginx is configured as in the manual.
+export SSL_CERT_FILE=$GUIDE_SCRATCH/ca.pem CURL_CA_BUNDLE=$GUIDE_SCRATCH/ca.pem
+new_key=(openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 365)
+issue_certificate() {
+  [ -e "$SSL_CERT_FILE" ] || "${new_key[@]}" -subj /CN=ca -keyout ca.key -out "$SSL_CERT_FILE" 2>/dev/null
+  "${new_key[@]}" -subj /CN=fleet -addext subjectAltName=DNS:fleet.example.org,DNS:gpus.example.org -addext basicConstraints=CA:FALSE \
+    -CA "$SSL_CERT_FILE" -CAkey ca.key -keyout privkey.pem -out fullchain.pem 2>/dev/null
+}
+nginx() { command /usr/sbin/nginx -p "$PWD" -c nginx.conf -e nginx.log "$@"; }
+start_gateway() {
+  issue_certificate
+  {
+    echo 'user root; pid nginx.pid; events {} http { access_log off;'
+    printf '%s_temp_path nginx.tmp;\n' client_body proxy fastcgi uwsgi scgi
+    sed -n '/^```nginx/,/^```/{/^```/!p}' "$GUIDE_SOURCE/docs/reference/network.md" | sed 's|/etc/ssl/fleet/||'
+    echo '}'
+  } >nginx.conf
+  nginx
+  nft 'table ip nat { chain in { type nat hook prerouting priority dstnat; iifname eth0 udp dport 7104 dnat to 10.0.0.2; }; }'
+}
+set_name() { # NAME [ADDRESS] : the file is mounted, so it must be changed in place
+  local others
+  others=$(grep -vwF "$1" "$GUIDE_SCRATCH/hosts")
+  printf '%s\n' "$others" ${2:+"$2 $1"} >"$GUIDE_SCRATCH/hosts"
+}
+# shellcheck disable=SC2034 # The page uses the variable.
+copy_fingerprint() { fingerprint=$(jq -r .fingerprint "$GUIDE_HOMES/hub/.daymark/client/context.json"); }
+start_alertmanager() {
+  printf '%s\n' 'route: {receiver: nobody}' 'receivers: [{name: nobody}]' >alertmanager.yml
+  prometheus-alertmanager --config.file alertmanager.yml --storage.path alertmanager --web.listen-address 127.0.0.1:9093 \
+    --cluster.listen-address '' 2>alertmanager.log &
+}
+
 catch_up() { daymark clock advance 0s; }
 
 # Counts the commands that the reader types on all machines, and the simulated hours.
@@ -16,10 +49,10 @@ start_counting() {
   counted_commands=$(wc -l <"$GUIDE_SCRATCH/history")
   counted_milliseconds=$(<"$GUIDE_CLOCK")
 }
-took_at_most() { # COMMANDS HOURS
+took() { # COMMANDS HOURS
   local commands=$(($(wc -l <"$GUIDE_SCRATCH/history") - counted_commands)) hours=$((($(<"$GUIDE_CLOCK") - counted_milliseconds) / 3600000))
   echo "$commands commands, $hours hours"
-  ((commands <= $1 && hours <= $2))
+  ((commands == $1 && hours <= $2))
 }
 
 # These do what the reader does by hand: they copy IDs from the inbox, or from a case.

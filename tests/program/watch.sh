@@ -1,0 +1,104 @@
+#!/usr/bin/env bash
+# The owner of a production fleet is notified through Alertmanager and a command. watch.sh SOURCE_DIR PROGRAM_DIR
+set -uo pipefail
+cd "$1" || exit
+PATH=$2:$PATH
+work=$(mktemp -d)
+. tests/program/checks.sh
+. tests/program/machines.sh
+alertmanager=http://127.0.0.1:9093
+start_alertmanager() {
+  printf '%s\n' 'route: {receiver: nobody}' 'receivers: [{name: nobody}]' >"$work/alertmanager.yml"
+  prometheus-alertmanager --config.file "$work/alertmanager.yml" --storage.path "$work/alertmanager" --web.listen-address 127.0.0.1:9093 \
+    --cluster.listen-address '' 2>"$work/alertmanager.log" &
+  background+=($!)
+  eventually "Alertmanager starts" curl -sf $alertmanager/-/ready
+}
+start_watcher() {
+  run_on owner watch.log watch --webhook $alertmanager/api/v2/alerts --command "cat >>'$work/mail'" --metrics 127.0.0.1:9401
+  watcher=$!
+  eventually "the watcher starts" curl -sf http://127.0.0.1:9401/metrics
+}
+stop_watcher() { kill "-${1:-TERM}" "$watcher"; wait "$watcher" 2>/dev/null; }
+alerts() { curl -sf $alertmanager/api/v2/alerts | jq -r --arg kind "$1" '.[] | select(.labels.kind == $kind) | .annotations.summary'; }
+alerted() { alerts "$1" | grep -F "$2"; } # KIND TEXT
+is_resolved() { [ -z "$(alerts "$1")" ]; }
+has_metric() { curl -sf http://127.0.0.1:9401/metrics | grep -Fx "$1"; }
+suspend() { # REASON : the maker proposes it, and sets $order
+  on maker json 0 . order draft suspend --chip node/gpu0 --for 1d --reason "$1" --propose
+  order=$(jq -r .id "$work/answer")
+}
+
+succeeds on hub dm up --detach --enforce --chips simulated:1 --listen 127.0.0.1:7100 || exit
+succeeds on node dm up --detach --join "$(token)" --chips simulated:1
+succeeds on hub dm admit --all
+go_to_production
+log_in owner maker regulator authority
+run_on authority signer.log signer run --poll-ms 200
+signer=$!
+on owner json 1 '.complete and [.events[].kind] == ["amendment"]' watch --once
+on owner json 0 '.problems == []' doctor
+advance_clock 74h
+advance_clock 25h
+on owner json 0 '.complete and .events == []' watch --once
+on nobody json 2 '.error.text | contains("--log-url")' log monitor --once --dir "$work/blind" --charter "$work/owner/law/fleet.charter"
+
+# Alertmanager is down, and the watcher is killed before it can deliver.
+start_watcher
+suspend "Export review"
+advance_clock 0s
+check "the command has run" grep -q "Proposed: .*suspend" "$work/mail"
+check "the metrics show the backlog" has_metric 'daymark_watch_undelivered{destination="webhook"} 1'
+on owner json 1 '[.problems[].check] == ["watcher"]' doctor
+on regulator json 0 '.items[0].submitted' inbox sign "$order"
+advance_clock 0s
+stop_watcher KILL
+start_alertmanager
+start_watcher
+eventually "the proposal arrives late" alerted proposal suspend
+eventually "the restriction names the GPU" alerted restriction node/gpu0
+check "it has the reason" alerted restriction "Export review"
+same "mails about the restriction" 1 "$(grep -c 'order for node/gpu0' "$work/mail")"
+on owner json 0 .hash order appeal "$order" --text "The review names another GPU."
+
+echo inspection >"$work/evidence"
+on maker json 0 . chip deny hub/gpu0 --rule "It left its site." --evidence "$work/evidence"
+jq '.cluster_max = 4' "$work/hub/terms.json" >"$work/terms.json" && mv "$work/terms.json" "$work/hub/terms.json"
+kill "$signer"
+jq '.cluster.most = 4' "$work/authority/rules.json" >"$work/rules.json"
+run_on authority signer.log signer run --poll-ms 200 --rules "$work/rules.json"
+eventually "the signer has its new rules" grep -qF "$work/rules.json" "$work/signer.log"
+succeeds on node dm down
+advance_clock 8h --step 2h
+check "the appeal" alerted appeal "appealed"
+check "the denial case" alerted denial "It left its site."
+check "the silent host" alerted silent_host node
+check "the new terms" alerted licence_terms "new licence terms"
+check "the metrics count it" has_metric 'daymark_watch_events{kind="silent_host"} 1'
+succeeds on node dm up --detach
+advance_clock 1m --step 30s
+check "the host is back" is_resolved silent_host
+
+# The owner replaces its key. The old one loses its permission, and the new one reads on.
+stop_watcher
+daymark keygen owner --out "$work/new" >/dev/null
+on owner json 0 .proposal charter replace-key owner "$work/new/owner.pub"
+on maker json 0 '.items[0].submitted' inbox sign "$(jq -r .proposal "$work/answer")"
+advance_clock 74h
+on owner json 1 '.complete and any(.events[]; .kind == "permission") and all(.events[]; .kind != "contact" and .kind != "log")' watch --once
+on owner json 0 '.party == "owner"' login --key "$work/new/owner.key"
+
+# An order that is logged just before the authority goes down is read from a mirror.
+suspend "Second review"
+on regulator json 0 '.items[0].submitted' inbox sign "$order"
+succeeds on hub dm down
+start_watcher
+eventually "a mirror serves the log" alerted restriction "Second review"
+advance_clock 11m
+check "the loss of contact" alerted contact "cannot ask the authority"
+check "it raised no false alert about the log" is_resolved log
+stop_watcher
+for site in 3 4; do succeeds on site$site dm down; done
+on owner json 3 '.complete == false' watch --once
+on owner json 3 .error log monitor --once --dir "$work/blind"
+finish
