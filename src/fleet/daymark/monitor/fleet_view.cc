@@ -51,12 +51,20 @@ Result<void> judge_order(const order::SignedOrder& read, const order::Charter& c
   const auto scratch = std::make_unique<order::ProofScratch>();
   order::Disclosed disclosed;
   if (opened != nullptr) disclosed = {opened->salt, opened->content};
-  const Result<order::Lawful> lawful =
-      order::check_lawful({.order = &read,
-                           .charter = &charter,
-                           .logged = logged,
-                           .disclosed = opened == nullptr ? nullptr : &disclosed},
-                          scratch->policy, scratch->rest);
+  const auto judge_for = [&](const LoggedSpan& span) {
+    return order::check_lawful({.order = &read,
+                                .charter = &charter,
+                                .logged = span,
+                                .disclosed = opened == nullptr ? nullptr : &disclosed},
+                               scratch->policy, scratch->rest);
+  };
+  Result<order::Lawful> lawful = judge_for(logged);
+  // A monitor that started late knows only a long span, at whose end the new charter may be over.
+  if (!lawful && lawful.error().code == errc::charter_sunset) {
+    const UnixMillis earliest =
+        std::min(std::max(logged.earliest, read.order.issued), logged.latest);
+    lawful = judge_for({earliest, earliest});
+  }
   return lawful ? ok() : fail(lawful.error());
 }
 

@@ -95,9 +95,9 @@ Outcome<bool> LogWatcher::add_new_logs() {
 Outcome<void> LogWatcher::check_logs() {
   std::vector<std::unique_ptr<HttpLogSource>> mirrors;
   std::vector<LogSource*> sources;
-  std::vector<std::string> urls = logs_.first().mirror_urls();
-  for (const std::string& url : options_.mirror_urls)
-    if (head().size.value == 0 && std::ranges::count(urls, url) == 0) urls.push_back(url);
+  const bool knows_no_amendment = head().size.value == 0 && !options_.mirror_urls.empty();
+  const std::vector<std::string> urls =
+      knows_no_amendment ? options_.mirror_urls : logs_.first().mirror_urls();
   for (const std::string& url : urls) {
     mirrors.push_back(std::make_unique<HttpLogSource>(url));
     sources.push_back(mirrors.back().get());

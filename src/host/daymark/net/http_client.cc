@@ -284,6 +284,10 @@ Outcome<std::string> body_of(HttpResponse response, const std::string& url) {
                   fmt::format("the response is compressed ({}), which was not requested", coding));
   }
   if (response.status == 200) return std::move(response.body);
+  if (response.content_type.starts_with("text/html")) {
+    return refuse(response.status >= 500 ? errc::net_unreachable : errc::net_status, url,
+                  fmt::format("{} from a proxy or web server", response.status));
+  }
   const std::string first_line =
       response.body.substr(0, std::min<std::size_t>(response.body.find('\n'), 200));
   return refuse(errc::net_status, url, fmt::format("{} {}", response.status, first_line));
