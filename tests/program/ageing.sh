@@ -71,5 +71,7 @@ while (($(day) < end && failed == 0)); do
   check_fleet licensed hub node owner
 done
 revision_is_at_least $((2 + renewals))
+log_in regulator
+on regulator json 0 '.complete and .events == []' watch --once
 check "the GPU was never stopped" test "$(grep -cE 'lapsed|released' "$work/node/log/host.log")" = 0
 finish

@@ -30,9 +30,11 @@ on hub json 0 '.join_token == null' "${start[@]}"
 # After the handover, the parties can suspend a GPU.
 on hub json 1 '[.checklist[] | select(.met | not) | .item] | index("regulator")' up production --check
 go_to_production
-log_in maker regulator
+log_in owner maker regulator
 advance_clock 74h
 on hub json 0 '.fair and (.metering_only | not)' charter check "$work/hub/law/current.charter"
+on owner json 0 ".recipient == \"$(awk '$1 == "seal" { print $2 }' "$work/hub/client/usage.pub")\"" usage collect
+on owner json 3 '.error.text | contains("operator")' usage statement --month "$(date -u +%Y-%m)" --out "$work/statement"
 on maker json 0 '.submitted | not' order draft suspend --chip node/gpu0 --for 1h --reason review --propose
 on regulator json 0 '.items[0].submitted' inbox sign "$(jq -r .id "$work/answer")"
 advance_clock 0s

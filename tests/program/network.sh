@@ -63,7 +63,7 @@ daymark keygen stranger --out "$work" >/dev/null
 login=(login "$url" --fingerprint "$fingerprint")
 on owner names 3 "$url" "${login[@]}" --key "$law/keys/owner.key" --tls-pin "$fingerprint"
 on owner names 3 "$url" "${login[@]}" --key "$law/keys/owner.key"
-on owner names 3 "$first_pin" login $url --fingerprint "$first_pin" --key "$law/keys/owner.key" --tls-pin "$first_pin"
+on owner names 2 "$first_pin" login $url --fingerprint "$first_pin" --key "$law/keys/owner.key" --tls-pin "$first_pin"
 on owner names 3 stranger.key "${login[@]}" --key "$work/stranger.key" --tls-pin "$first_pin"
 check "no login was saved" test ! -e "$work/owner"
 on hub names 3 installation "${login[@]}" --key "$law/keys/owner.key"

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # The owner of a production fleet is notified through Alertmanager and a command. watch.sh SOURCE_DIR PROGRAM_DIR
+# shellcheck disable=SC2016 # filters of jq
 set -uo pipefail
 cd "$1" || exit
 PATH=$2:$PATH
@@ -11,7 +12,8 @@ start_alertmanager() {
   printf '%s\n' 'route: {receiver: nobody}' 'receivers: [{name: nobody}]' >"$work/alertmanager.yml"
   prometheus-alertmanager --config.file "$work/alertmanager.yml" --storage.path "$work/alertmanager" --web.listen-address 127.0.0.1:9093 \
     --cluster.listen-address '' 2>"$work/alertmanager.log" &
-  background+=($!)
+  receiver=$!
+  background+=("$receiver")
   eventually "Alertmanager starts" curl -sf $alertmanager/-/ready
 }
 start_watcher() {
@@ -75,6 +77,11 @@ check "the denial case" alerted denial "It left its site."
 check "the silent host" alerted silent_host node
 check "the new terms" alerted licence_terms "new licence terms"
 check "the metrics count it" has_metric 'daymark_watch_events{kind="silent_host"} 1'
+kill "$receiver" && wait "$receiver"
+start_alertmanager
+advance_clock 0s
+check "a restarted Alertmanager gets it again" alerted silent_host node
+on owner json 2 '.error.text | contains("Another `daymark watch`")' watch --once
 succeeds on node dm up --detach
 advance_clock 1m --step 30s
 check "the host is back" is_resolved silent_host
@@ -96,6 +103,7 @@ start_watcher
 eventually "a mirror serves the log" alerted restriction "Second review"
 advance_clock 11m
 check "the loss of contact" alerted contact "cannot ask the authority"
+same "the log is still verified" 1 "$(alerts contact | wc -l)"
 check "it raised no false alert about the log" is_resolved log
 stop_watcher
 for site in 3 4; do succeeds on site$site dm down; done

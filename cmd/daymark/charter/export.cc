@@ -69,8 +69,9 @@ Outcome<Exit> export_charter(const CharterExportOptions& options, const Session&
                                   {"proved_from", origin},
                                   {"next_binds_at", nullptr}};
   DAYMARK_TRY(const std::string holders,
-              options.keys.empty() ? Outcome<std::string>()
-                                   : name_key_holders(charter, party->signing(), document));
+              options.keys.empty() && saved_key().empty()
+                  ? Outcome<std::string>()
+                  : name_key_holders(charter, party->signing(), document));
   DAYMARK_TRY(const std::string kept, order::save_charter(options.out, history.in_force));
   if (!kept.empty()) document["kept"] = kept;
   std::string text = kept_text(options.out, kept) +

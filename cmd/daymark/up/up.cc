@@ -139,8 +139,8 @@ Outcome<std::string> invite_hosts(const UpReport& report, std::uint32_t hosts, R
   const std::string file = report.directory.part("join.token");
   DAYMARK_CHECK(
       write_text(file, installation::print_token(invitation.token) + "\n", FileMode::secret));
-  return up_phrase::hosts_token.format(report.language, file, hosts,
-                                       to_rfc3339(invitation.expires));
+  return up_phrase::hosts_token.format(report.language, file, hosts, to_rfc3339(invitation.expires),
+                                       hosts == 1 ? "" : "s");
 }
 
 Outcome<void> announce_start(const UpReport& report, std::uint32_t hosts, const Session& session,

@@ -6,6 +6,7 @@
 #include "usage/phrases.h"
 #include "usage/subcommands.h"
 
+#include "daymark/authority/client/charter_history.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
@@ -31,10 +32,10 @@ bool is_on_this_machine(const std::string& file) {
 Outcome<std::unique_ptr<crypto::Signer>> open_owner_key(const CollectOptions& options,
                                                         const order::Charter& charter,
                                                         Signers& signers, Language language) {
-  const std::string key = options.key.empty()
-                              ? installation::Directory(home_folder()).secret_key("owner")
-                              : options.key;
-  if (options.key.empty() && !is_on_this_machine(key))
+  const std::string named = options.key.empty() ? saved_key() : options.key;
+  const std::string key =
+      named.empty() ? installation::Directory(home_folder()).secret_key("owner") : named;
+  if (named.empty() && !is_on_this_machine(key))
     return refuse(errc::usage_wrong, "--key", usage_phrase::collect_needs_owner.format(language));
   DAYMARK_TRY(std::unique_ptr<crypto::Signer> out, signers.open(key));
   const order::Party* const owner = charter.owner();
@@ -50,6 +51,19 @@ Outcome<crypto::ExchangePublicKey> recipient_of(const CollectOptions& options) {
   }
   DAYMARK_TRY(const crypto::PublicKeys keys, crypto::read_public_keys(options.recipient));
   return keys.seal;
+}
+
+/// Whether an earlier key of the owner chose a usage key that is on another machine.
+bool keeps_recipient(const CollectOptions& options, const authority::AuthorityClient& server,
+                     const order::Charter& charter, ByteView setting) {
+  if (options.off || !options.recipient.empty() ||
+      is_on_this_machine(installation::Directory(home_folder()).usage_key()))
+    return false;
+  const auto earlier = client::earlier_charters(server, charter);
+  return earlier && std::ranges::any_of(*earlier, [&](const std::vector<Byte>& encoded) {
+           const Result<order::Charter> then = order::parse_charter(encoded);
+           return then && billing::verify_collection(setting, *then);
+         });
 }
 
 Exit print_collection(const billing::Collection& collection, const std::string& text,
@@ -78,11 +92,17 @@ Outcome<Exit> collect_usage(const CollectOptions& options, const Session& sessio
   DAYMARK_TRY(const auto owner, open_owner_key(options, charter, signers, language));
   billing::Collection next{
       charter.fleet, std::max(session.clock()->now(), current.issued + Millis{1}), {}};
-  if (!options.off) {
+  const bool keeps = current.reader && keeps_recipient(options, server, charter, bytes_of(stored));
+  if (keeps) {
+    next.reader = current.reader;
+  } else if (!options.off) {
     DAYMARK_TRY(next.reader, recipient_of(options));
   }
   DAYMARK_TRY(const std::vector<Byte> setting, billing::sign_collection(next, *owner));
   DAYMARK_CHECK(server.post("/usage/collection", setting, "application/cbor"));
+  if (keeps)
+    return print_collection(
+        next, usage_phrase::collect_kept.format(language, to_hex(next.reader->bytes)), session);
   const std::string key = options.recipient.empty()
                               ? installation::Directory(home_folder()).usage_key()
                               : options.recipient;

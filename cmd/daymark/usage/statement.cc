@@ -11,6 +11,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/authority/client/usage_statement.h"
+#include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
@@ -121,6 +122,12 @@ Outcome<client::StatementOrder> statement_order(const WriteStatementOptions& opt
   return out;
 }
 
+Failure naming_operator(Failure failure, Language language) {
+  if (failure.detail.contains(sentence(errc::authority_role_denied)))
+    failure.detail = usage_phrase::statement_needs_operator.format(language);
+  return failure;
+}
+
 Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const Session& session) {
   const Language language = session.language();
   DAYMARK_TRY(const std::optional<billing::PriceList> prices, optional_prices(options.prices));
@@ -129,7 +136,8 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   order.proof_file = name + ".proof";
   DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
   DAYMARK_TRY(billing::HostProofs proofs, read_host_proofs(options.included));
-  DAYMARK_CHECK(check_collecting(server, !options.included.empty(), session));
+  if (const auto checked = check_collecting(server, !options.included.empty(), session); !checked)
+    return std::unexpected(naming_operator(checked.error(), language));
   DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys));
   Outcome<client::WrittenStatement> written =
       client::write_statement(server, order, opener, proofs);
@@ -141,7 +149,7 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
     return refuse(errc::seal_not_opened, written.error().subject,
                   usage_phrase::statement_other_key.format(language));
   }
-  if (!written) return std::unexpected(std::move(written).error());
+  if (!written) return std::unexpected(naming_operator(written.error(), language));
   const billing::Statement& statement = written->proven.statement();
   DAYMARK_TRY(const std::vector<std::string> files,
               write_statement_files(statement, name, prices, language));

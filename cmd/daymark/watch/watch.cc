@@ -180,6 +180,7 @@ class WatchRun {
       DAYMARK_TRY(net::HttpAccess access, http_access_of(options_.webhook));
       out.destinations["webhook"] =
           watch::webhook_destination(url, std::move(access), context.fingerprint.substr(0, 16));
+      if (url.ends_with("/api/v2/alerts")) out.repeated_destination = "webhook";
     }
     if (!options_.command.empty())
       out.destinations["command"] = watch::command_destination(options_.command, out.directory);

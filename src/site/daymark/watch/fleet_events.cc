@@ -48,11 +48,17 @@ Event order_event(const monitor::AlarmOrder& order, const std::string& targets) 
   return out;
 }
 
-Event proposal_event(const client::InboxItem& item, bool is_mine) {
+Event proposal_event(const client::InboxItem& item, const order::Charter& charter, bool is_mine) {
   const std::string id = to_hex(item.id);
   Event out{EventKind::proposal, id,
             fmt::format("Proposed: {}. It needs {}.", item.summary, item.needed),
             "For the details, run: daymark inbox show " + id};
+  if (item.kind == order::OrderKind::amend && item.file) {
+    const Result<order::Charter> next = order::parse_charter(item.file->content);
+    if (next && next->silence.sunset != charter.silence.sunset)
+      out.summary +=
+          fmt::format(" It moves the charter's end to {}.", to_rfc3339(next->silence.sunset));
+  }
   if (is_mine) out.action += ". To sign it, run: daymark inbox sign " + id;
   return out;
 }
@@ -146,7 +152,7 @@ Outcome<std::vector<Event>> inbox_events(const authority::AuthorityClient& serve
     const bool is_mine = (item.waits_for & own) != 0;
     if (item.type == client::InboxType::admission && (is_mine || own == 0)) ++gpus;
     if (item.type != client::InboxType::order) continue;
-    out.push_back(proposal_event(item, is_mine));
+    out.push_back(proposal_event(item, signing.charter, is_mine));
     out.back().delay = delay;
   }
   if (gpus != 0) {

@@ -85,6 +85,8 @@ void note_condition(Json& state, const std::string& source, const Event& event, 
     return;
   Json notification = notification_of(event, revision, true, now);
   if (was_sent) notification["replaces"] = known["sent"]["revision"];
+  if (was_sent && known["sent"].value("summary", "").ends_with(notification.value("summary", "")))
+    notification["summary"] = "Reminder: " + notification.value("summary", "");
   known["sent"] = notification;
   enqueue(state, notification);
 }

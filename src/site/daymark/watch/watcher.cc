@@ -6,11 +6,13 @@
 
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/authority/errors.h"
+#include "daymark/base/errors.h"
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/monitor/errors.h"
+#include "daymark/tlog/errors.h"
 #include "daymark/watch/fleet_events.h"
 #include "daymark/watch/licence_changes.h"
 
@@ -28,6 +30,14 @@ Outcome<void> unless_withheld(Outcome<void> result) {
   return is_withheld ? Outcome<void>{} : std::move(result);
 }
 
+Outcome<void> repeat_conditions(const Outbox& outbox, const Deliver& send) {
+  for (nlohmann::json& one : outbox.current()) {
+    one.erase("replaces");
+    if (one["lasts"] == true) DAYMARK_CHECK(send(one));
+  }
+  return {};
+}
+
 bool names_any_key(const order::Charter& charter,
                    std::span<const std::unique_ptr<crypto::Signer>> keys) {
   return std::ranges::any_of(keys, [&](const auto& key) {
@@ -39,7 +49,13 @@ bool names_any_key(const order::Charter& charter,
 
 Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clock,
                                                 Random& random) {
-  DAYMARK_TRY(tlog::FolderLock lock, tlog::FolderLock::take(options.directory));
+  Outcome<tlog::FolderLock> lock = tlog::FolderLock::take(options.directory);
+  if (!lock && lock.error().error.code == errc::folder_locked) {
+    return refuse(errc::usage_wrong, options.directory,
+                  "Another `daymark watch` is running with this directory. Read its output, or "
+                  "stop it first.");
+  }
+  if (!lock) return std::unexpected(lock.error());
   std::vector<std::string> names;
   names.reserve(options.destinations.size());
   for (const auto& [name, send] : options.destinations)
@@ -48,7 +64,7 @@ Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clo
   monitor::WatcherOptions logs = options.logs;
   logs.directory = options.directory + "/monitor";
   monitor::MonitorOptions main = options.main_log;
-  auto out = std::make_unique<Watcher>(std::move(options), std::move(lock), std::move(outbox),
+  auto out = std::make_unique<Watcher>(std::move(options), *std::move(lock), std::move(outbox),
                                        clock, random);
   main.following.all_chips = true;
   main.on_alarm = std::bind_front(&Watcher::note_alarm, out.get());
@@ -65,6 +81,12 @@ Outcome<void> Watcher::note_alarm(const monitor::Alarm& alarm) {
   });
   const bool is_history =
       event.deadline.value != 0 && event.deadline + history_reported < outbox_.created();
+  const auto is_appealed = [&](const nlohmann::json& one) {
+    return alarm.detail.contains(one.value("subject", ""));
+  };
+  if (event.kind == EventKind::appeal && is_reading_history_ &&
+      std::ranges::none_of(outbox_.current(), is_appealed))
+    return {};
   return is_history ? Outcome<void>{} : outbox_.add(event, clock_.now());
 }
 
@@ -73,7 +95,13 @@ Outcome<RoundResult> Watcher::round() {
   server_.reset();
   const Outcome<authority::AuthorityClient> server = options_.connect();
   if (server) server_ = *server;
+  is_reading_history_ = logs_->head().size.value == 0;
   out.log = logs_->round();
+  // A mirror will do. The authority's outage is reported separately.
+  const bool is_mirrored = !out.log &&
+                           entry_of(out.log.error().error.code).name.starts_with("net_") &&
+                           logs_->main().is_up_to_date() && logs_->main().logs().size() == 1;
+  if (is_mirrored) out.log = {};
   // The main log's alarms were noted as they arose. Those of further logs were not.
   for (const monitor::Alarm& alarm : logs_->take_alarms())
     DAYMARK_CHECK(note_alarm(alarm));
@@ -178,7 +206,8 @@ Outcome<void> Watcher::note_contact(const RoundResult& result) {
 Outcome<void> Watcher::deliver(RoundResult& result) {
   std::string failures;
   for (const auto& [name, send] : options_.destinations) {
-    const Outcome<void> sent = outbox_.deliver(name, send);
+    Outcome<void> sent = outbox_.deliver(name, send);
+    if (sent && name == options_.repeated_destination) sent = repeat_conditions(outbox_, send);
     if (sent) continue;
     result.deliveries.push_back(sent.error());
     failures += sanitise(describe(sent.error())) + "\n";

@@ -25,6 +25,9 @@ struct WatchOptions {
   std::span<const std::unique_ptr<crypto::Signer>> keys;
   bool is_operator = false;  ///< Whether to report that a backup is due.
   std::map<std::string, Deliver> destinations;
+  /// This one gets the current conditions again in each round, because Alertmanager forgets them
+  /// when it restarts.
+  std::string repeated_destination;
   monitor::WatcherOptions logs;  ///< Its directory is set by the watcher.
   monitor::MonitorOptions main_log;
 };
@@ -38,8 +41,8 @@ struct RoundResult {
 /// Not thread-safe.
 class Watcher {
  public:
-  /// The clock and `random` must outlive the watcher. Errors: errc::folder_locked, those of
-  /// Outbox::open and LogWatcher::open.
+  /// The clock and `random` must outlive the watcher. Errors: errc::usage_wrong if another one uses
+  /// the directory, those of Outbox::open and LogWatcher::open.
   [[nodiscard]] static Outcome<std::unique_ptr<Watcher>> open(WatchOptions options, Clock& clock,
                                                               Random& random);
 
@@ -78,6 +81,7 @@ class Watcher {
   std::optional<authority::AuthorityClient> server_;  ///< Set if it responded in this round.
   std::optional<authority::ProblemReport> report_;    ///< The latest.
   std::vector<authority::Expiry> expiries_;
+  bool is_reading_history_ = false;  ///< True in the round that reads the log from its start.
   UnixMillis log_verified_at_;
   UnixMillis authority_reached_at_;
 };

@@ -84,6 +84,7 @@ Outcome<std::optional<Context>> read_context(const Directory& directory) {
   for (std::string* path : {&out.credential, &out.charter, &out.tls_ca}) {
     if (!path->empty() && !path->starts_with('/')) *path = directory.root() + "/" + *path;
   }
+  out.tls_ca = std::filesystem::path(out.tls_ca).lexically_normal().string();
   out.directory = directory.root();
   return out;
 }

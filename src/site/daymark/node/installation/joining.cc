@@ -10,6 +10,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/net/errors.h"
 #include "daymark/node/installation/address.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/setup.h"
@@ -24,8 +25,11 @@ namespace {
 /// Fetches the token's charter, which may have been amended since the token was created.
 Outcome<std::vector<Byte>> check_server(const JoinToken& token, const net::TlsTrust& trust) {
   const authority::AuthorityClient server(token.authority, {{}, trust});
-  DAYMARK_TRY(const std::string body, server.get("/charter?hash=" + to_hex(token.charter)));
-  const ByteView charter = bytes_of(body);
+  Outcome<std::string> body = server.get("/charter?hash=" + to_hex(token.charter));
+  if (!body && body.error().error.code == errc::net_tls_pin)
+    body.error().detail = "if the key was replaced after the token was created, get a new token";
+  if (!body) return std::unexpected(body.error());
+  const ByteView charter = bytes_of(*body);
   if (crypto::sha256(charter) == token.charter) {
     return std::vector<Byte>(charter.begin(), charter.end());
   }
@@ -43,8 +47,10 @@ Outcome<void> post_join(const JoinToken& token, const net::TlsTrust& trust,
               authority::AuthorityClient(token.authority, {token.credential, trust})
                   .exchange("POST", "/join", {body, "application/json"}, {}));
   if (answer.status == 200) return {};
+  const char* const hint =
+      answer.status == 403 ? " Check that --as names the role of the token." : "";
   return refuse(answer.status == unauthorised ? errc::installation_token : errc::authority_refused,
-                token.authority, authority::error_sentence(answer.body));
+                token.authority, authority::error_sentence(answer.body) + hint);
 }
 
 /// Exchanges the token for an agent credential. A lost response does no harm, because the saved

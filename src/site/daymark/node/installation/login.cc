@@ -71,8 +71,8 @@ Outcome<std::string> fetch_first_charter(const authority::AuthorityClient& serve
   Outcome<std::string> body = server.get("/charter?hash=" + fingerprint);
   if (!body && body.error().error.code != errc::authority_not_found) return body;
   if (body && to_hex(crypto::sha256(bytes_of(*body))) == fingerprint) return body;
-  return refuse(errc::installation_charter, server.url(),
-                "it has no charter with the fingerprint " + fingerprint);
+  return refuse(errc::usage_wrong, server.url(),
+                "This authority has no charter with the fingerprint " + fingerprint + ".");
 }
 
 }  // namespace

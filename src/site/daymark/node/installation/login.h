@@ -27,7 +27,7 @@ using CheckLogin =
 
 /// Verifies the server and the charter, calls `check`, and only then writes the directory. It
 /// stores the key's or the credential's path, and no secret. Errors: errc::installation_other if
-/// the directory has an installation or another fleet's login, errc::installation_charter,
+/// the directory has an installation or another fleet's login,
 /// errc::usage_wrong, those of `check` and of the client.
 [[nodiscard]] Outcome<Context> save_login(const Directory& directory, const LoginRequest& request,
                                           const CheckLogin& check);
