@@ -24,7 +24,7 @@ export DAYMARK_HOME=$work/hub
 # The witness uses the real clock, so the fleet starts one notice period in the past.
 echo $((-73 * 3600000)) >"$work/clock"
 succeeds dm up --detach --chips simulated:1 --listen 127.0.0.1:7100 --log-origin $origin || exit
-json 0 '.binds_at != null' charter amend --witness "lite=$vkey,$url" --submit
+json 0 '.binds_at != null' charter amend "$work/next.charter" --witness "lite=$vkey,$url" --submit
 advance_clock 73h
 
 # It refuses a log that it does not know, and `doctor` says so.
