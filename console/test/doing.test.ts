@@ -149,7 +149,7 @@ step("a signer sees orders, and standings as the server's word", async ({ fleet,
   );
   const page = await open(fleet.started.authority);
   await signIn(page, readText(`${fleet.folder}/signer`), fleet.started.fingerprint);
-  await sees(page, 'No order is stopping your GPUs, but 2 are out of contact or not checked');
+  await sees(page, 'has no permission to read their signed states');
   await nothingIsGreen(page);
   await go(page, '#/access');
   await sees(page, 'Only an admin can grant and revoke');

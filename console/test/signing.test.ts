@@ -108,6 +108,9 @@ step(
     await connect(page, fleet);
     await sees(page, 'Nothing is waiting for your signature');
     await inspect(page, 'inbox-empty');
+    await go(page, '#/fleet');
+    await sees(page, 'No GPU is stopped');
+    await go(page, '#/inbox');
   },
 );
 

@@ -58,9 +58,10 @@ Outcome<void> apply_intervals(const Intervals& given, authority::ServerOptions& 
   DAYMARK_TRY(options.issue_every,
               duration_argument("--issue-every", given.issue.empty() ? "1h" : given.issue));
   const Result<Millis> pause = parse_duration(given.witness);
-  if (!pause || *pause > seconds(5))
+  if (!pause || *pause > seconds(5)) {
     return refuse(errc::usage_wrong, "--witness-interval",
                   "It must be from 0s to 5s, because each order waits for it.");
+  }
   options.witness_interval = *pause;
   return {};
 }

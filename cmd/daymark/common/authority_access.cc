@@ -161,7 +161,7 @@ Outcome<authority::AuthorityClient> client_without_login(const AuthorityAccess& 
 }
 
 Outcome<authority::AuthorityClient> client_of(const AuthorityAccess& access) {
-  DAYMARK_TRY(const authority::AuthorityClient server, client_without_login(access));
+  DAYMARK_TRY(authority::AuthorityClient server, client_without_login(access));
   LoginOptions login = login_options_in(access.command);
   DAYMARK_TRY(const auto home, context_for(access));
   if (home) login.saved_key = home->key;
@@ -177,9 +177,10 @@ std::string remote_options_text(const authority::AuthorityClient& server) {
   const Outcome<installation::Settings> settings = installation::read_settings(home);
   const bool is_own = settings && !settings->joined && settings->url() == server.url();
   const std::string out = "--authority " + (is_own ? settings->public_url() : server.url());
-  if (is_own && settings->verification != installation::Verification::pin)
+  if (is_own && settings->verification != installation::Verification::pin) {
     return settings->verification == installation::Verification::system ? out
                                                                         : out + " --tls-ca CA";
+  }
   const net::TlsTrust& trust = server.access().trust;
   if (!trust.pin.empty()) return out + " --tls-pin " + trust.pin;
   return trust.ca_file.empty() ? out : out + " --tls-ca " + trust.ca_file;

@@ -78,9 +78,10 @@ std::string add_expiries(PartyConnection& party, nlohmann::ordered_json& documen
     if (one.kind == authority::ExpiryKind::backup) continue;
     document["expiries"].push_back(
         {{"kind", name_of(one.kind)}, {"at", to_rfc3339(one.at)}, {"due", one.is_due(now)}});
-    if (one.is_due(now))
+    if (one.is_due(now)) {
       out += fmt::format("{} {}\n", in_language(one.text(now), language),
                          in_language(one.fix(now), language));
+    }
   }
   return out;
 }

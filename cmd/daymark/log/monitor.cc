@@ -108,9 +108,10 @@ bool is_same_fleet(const std::string& saved_file, ByteView given) {
 Outcome<Exit> run_monitor(MonitorCommand command, const Session& session) {
   const auto home = home_context().value_or(std::nullopt);
   if (command.charter.empty() && command.policy.empty()) {
-    if (!home)
+    if (!home) {
       return refuse(errc::usage_wrong, {},
                     "Specify --charter or --policy, or run `daymark login` first.");
+    }
     command.charter = home->charter;
   }
   if (command.key.empty() && home && home->key.starts_with('/') && command.policy.empty())

@@ -329,9 +329,10 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   Signers signers;
   const std::string key_name = options.key.empty() ? saved_key() : options.key;
-  if (key_name.empty())
+  if (key_name.empty()) {
     return refuse(errc::usage_wrong, "--key",
                   "Specify the owner's key, or run `daymark login` with it.");
+  }
   DAYMARK_TRY(const auto key, signers.open(key_name));
   order::AppealSource source{charter.fleet, {}, session.clock()->now(), options.text};
   DAYMARK_TRY(source.order, hex_argument<32>("ORDER", options.order));

@@ -37,9 +37,10 @@ std::string poll_text(const Outcome<std::optional<client::SignedBatch>>& result)
 
 Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
   if (options.key.empty()) options.key = saved_key();
-  if (options.key.empty())
+  if (options.key.empty()) {
     return refuse(errc::usage_wrong, "--key",
                   "Specify a party's key, or run `daymark login` with it.");
+  }
   if (options.rules.empty()) options.rules = installation::Directory(home_folder()).rules();
   constexpr std::size_t rules_size_max = 65'536;
   DAYMARK_TRY(const std::string text, read_text(options.rules, rules_size_max));

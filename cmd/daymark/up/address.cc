@@ -47,9 +47,10 @@ Outcome<Exit> set_authority_address(const std::string& asked, installation::Addr
   if (change.verification == installation::Verification::system) command += " --tls-ca system";
   if (change.verification == installation::Verification::ca_file) command += " --tls-ca CA";
   std::string text = up_phrase::address_set.format(language, change.url);
-  if (change.unconfirmed)
+  if (change.unconfirmed) {
     text +=
         up_phrase::address_unconfirmed.format(language, describe(*change.unconfirmed, language));
+  }
   if (change.is_authority) {
     if (!running) text += up_phrase::address_needs_start.format(language);
     text += up_phrase::address_for_others.format(language, command);

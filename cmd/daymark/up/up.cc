@@ -92,9 +92,10 @@ Outcome<void> start_enforcing(const installation::Directory& directory,
   }
   DAYMARK_TRY(const std::vector<Byte> encoded, installation::read_current_charter(directory));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  if (order::is_metering_only(charter))
+  if (order::is_metering_only(charter)) {
     return refuse(errc::usage_wrong, {},
                   up_phrase::enforce_on_metering_fleet.format(session.language()));
+  }
   constexpr std::size_t usual_node = 8;
   std::size_t devices = 0;
   for (const installation::GovernedChip& chip : settings.chips)
@@ -218,9 +219,10 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
     return refuse(errc::usage_wrong, "--every",
                   std::string(sentence(errc::duration_malformed, session.language())));
   }
-  if (options.enforce && options.setup.metering_only)
+  if (options.enforce && options.setup.metering_only) {
     return refuse(errc::usage_wrong, {},
                   up_phrase::enforce_on_metering_fleet.format(session.language()));
+  }
   std::optional<installation::Background> background;
   if (options.detach) {
     DAYMARK_TRY(background, installation::Background::begin());

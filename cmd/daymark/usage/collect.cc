@@ -100,9 +100,10 @@ Outcome<Exit> collect_usage(const CollectOptions& options, const Session& sessio
   }
   DAYMARK_TRY(const std::vector<Byte> setting, billing::sign_collection(next, *owner));
   DAYMARK_CHECK(server.post("/usage/collection", setting, "application/cbor"));
-  if (keeps)
+  if (keeps) {
     return print_collection(
         next, usage_phrase::collect_kept.format(language, to_hex(next.reader->bytes)), session);
+  }
   const std::string key = options.recipient.empty()
                               ? installation::Directory(home_folder()).usage_key()
                               : options.recipient;

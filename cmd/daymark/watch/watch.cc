@@ -151,7 +151,7 @@ class WatchRun {
     DAYMARK_TRY(net::HttpAccess access, http_access_of({{},
                                                         keys_.empty() ? context->credential : "",
                                                         installation::trust_of(*context)}));
-    const authority::AuthorityClient server(context->authority, std::move(access));
+    authority::AuthorityClient server(context->authority, std::move(access));
     DAYMARK_TRY(const std::vector<Byte> encoded, server.charter());
     DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), server.url()));
     if (keys_.empty()) return server;
@@ -160,9 +160,10 @@ class WatchRun {
 
   Outcome<void> open_keys(const installation::Context& context, monitor::Following& following) {
     const std::string key = options_.key.empty() ? context.key : options_.key;
-    if (key.empty() && context.credential.empty())
+    if (key.empty() && context.credential.empty()) {
       return refuse(errc::usage_wrong, "--key",
                     "Specify a party's key, or run `daymark login` with it.");
+    }
     if (!key.empty()) {
       DAYMARK_TRY(keys_.emplace_back(), signers_.open(key));
     }

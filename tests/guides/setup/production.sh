@@ -17,6 +17,7 @@ issue_certificate() {
   "${new_key[@]}" -subj /CN=fleet -addext subjectAltName=DNS:fleet.example.org,DNS:gpus.example.org -addext basicConstraints=CA:FALSE \
     -CA "$SSL_CERT_FILE" -CAkey ca.key -keyout privkey.pem -out fullchain.pem 2>/dev/null
 }
+# shellcheck disable=SC2120 # A page passes arguments.
 nginx() { command /usr/sbin/nginx -p "$PWD" -c nginx.conf -e nginx.log "$@"; }
 start_gateway() {
   issue_certificate

@@ -113,9 +113,10 @@ Outcome<void> Monitor::recall() {
 /// The witnesses of a charter that has just become known may have cosigned the heads, whose times
 /// the next amendment needs.
 Outcome<void> Monitor::follow_amendments() {
-  while (learn())
+  while (learn()) {
     book_.reauthenticate(
         [&](const KnownHead& head) { return authenticate(head.text, head.source); });
+  }
   return set_policies();
 }
 

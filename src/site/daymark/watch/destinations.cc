@@ -37,9 +37,10 @@ Outcome<void> wait_for_exit(supervisor::Process& process, Millis timeout, const 
   while (clock.tick() < deadline) {
     const std::optional<int> status = process.ended();
     if (status == 0) return {};
-    if (status)
+    if (status) {
       return refuse(errc::supervisor_not_started, "command",
                     fmt::format("it exited with status {}; see {}", *status, log));
+    }
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
   return refuse(errc::supervisor_not_started, "command",

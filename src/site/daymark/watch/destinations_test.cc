@@ -41,7 +41,7 @@ TEST_F(Destinations, ACommandThatFailsOrHangsHasNotDelivered) {
 }
 
 TEST_F(Destinations, AWebhooksErrorHidesItsUrl) {
-  net::RunningServer server([](const net::HttpRequest& request) {
+  const net::RunningServer server([](const net::HttpRequest& request) {
     return net::text_response(request.path == "/good" ? 202 : 404, request.path);
   });
   EXPECT_TRUE(webhook_destination(server.url("/good"), {}, "fleet")(notification));

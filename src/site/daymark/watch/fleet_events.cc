@@ -39,9 +39,10 @@ Event order_event(const monitor::AlarmOrder& order, const std::string& targets) 
     out.kind = EventKind::amendment;
     out.summary = "An amendment of the charter is in the log.";
   }
-  if (order.binds_at.value != 0)
+  if (order.binds_at.value != 0) {
     out.summary +=
         fmt::format(" It takes effect at {} at the earliest.", to_rfc3339(order.binds_at));
+  }
   if (!order.reason.empty()) out.summary += " Reason: " + order.reason;
   if (order.kind == order::OrderKind::suspend)
     out.action += ". The owner can appeal with: daymark order appeal " + hash + " --text TEXT";
@@ -55,9 +56,10 @@ Event proposal_event(const client::InboxItem& item, const order::Charter& charte
             "For the details, run: daymark inbox show " + id};
   if (item.kind == order::OrderKind::amend && item.file) {
     const Result<order::Charter> next = order::parse_charter(item.file->content);
-    if (next && next->silence.sunset != charter.silence.sunset)
+    if (next && next->silence.sunset != charter.silence.sunset) {
       out.summary +=
           fmt::format(" It moves the charter's end to {}.", to_rfc3339(next->silence.sunset));
+    }
   }
   if (is_mine) out.action += ". To sign it, run: daymark inbox sign " + id;
   return out;

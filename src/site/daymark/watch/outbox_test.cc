@@ -1,6 +1,5 @@
 #include "daymark/watch/outbox.h"
 
-#include <random>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -8,6 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/temporary_directory.h"
+#include "daymark/crypto/random.h"
 
 namespace daymark::watch {
 namespace {
@@ -88,10 +88,10 @@ TEST_F(WatchOutbox, ARunWithoutADestinationLosesNothingForIt) {
 }
 
 TEST_F(WatchOutbox, EveryEventArrivesDespiteFailuresAndRestarts) {
-  std::mt19937 random(66);  // NOLINT(cert-msc32-c,cert-msc51-cpp): the test must be repeatable
+  crypto::SeededRandom random(66);
   std::set<std::string> arrived;
   const Deliver unreliable = [&](const nlohmann::json& one) -> Outcome<void> {
-    if (random() % 2 == 0) return refuse(errc::internal, {});
+    if (random.draw<1>()[0] % 2 == 0) return refuse(errc::internal, {});
     arrived.insert("firing " + one.value("subject", ""));
     return {};
   };

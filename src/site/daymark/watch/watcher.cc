@@ -174,9 +174,10 @@ Outcome<void> Watcher::note_expiries() {
   const UnixMillis now = clock_.now();
   std::vector<Event> charter;
   std::vector<Event> others;
-  for (const authority::Expiry& one : expiries_)
+  for (const authority::Expiry& one : expiries_) {
     if (one.is_due(now))
       (one.kind == authority::ExpiryKind::charter ? charter : others).push_back(event_of(one, now));
+  }
   DAYMARK_CHECK(outbox_.update("charter", charter, now));
   return report_ ? outbox_.update("expiries", others, now) : Outcome<void>{};
 }
@@ -192,13 +193,15 @@ Outcome<void> Watcher::note_contact(const RoundResult& result) {
                     {},
                     failure_patience});
   };
-  if (!result.log)
+  if (!result.log) {
     add("log", "The watcher cannot verify the log, so it may miss a restriction. ",
         result.log.error());
-  if (!result.authority)
+  }
+  if (!result.authority) {
     add("authority",
         "The watcher cannot ask the authority, so it may miss a proposal or a denial. ",
         result.authority.error());
+  }
   return outbox_.update("contact", lost, clock_.now());
 }
 
@@ -227,9 +230,10 @@ std::string Watcher::metrics() const {
     out.sample(static_cast<double>(count), fmt::format(R"(kind="{}")", name));
   }
   out.gauge("watch_undelivered", "Number of notifications that are waiting for the destination");
-  for (const auto& [name, send] : options_.destinations)
+  for (const auto& [name, send] : options_.destinations) {
     out.sample(static_cast<double>(outbox_.undelivered(name)),
                fmt::format(R"(destination="{}")", name));
+  }
   out.gauge(
       "watch_success_timestamp_seconds",
       "When the log was last verified, or the authority last asked; 0 if not since the start");

@@ -292,9 +292,10 @@ class Diagnosis {
   }
 
   void check_watcher() {
-    for (const std::string& failure : facts_.watcher_failures)
+    for (const std::string& failure : facts_.watcher_failures) {
       add(Check::watcher, {}, phrase::watcher_fails.format_all(sanitise(failure)),
           phrase::fix_watcher);
+    }
   }
 
   /// `daymark status` shows these in its table.

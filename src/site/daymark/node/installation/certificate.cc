@@ -55,9 +55,10 @@ Outcome<void> fit_certificate(const Directory& directory, Settings& settings, Un
   if (!pin) return refuse(errc::net_tls_identity, key_file, "it contains no private key in PEM");
   DAYMARK_TRY(const auto present, present_certificate(directory));
   const bool is_foreign = present && !present->is_own;
-  if (is_foreign && present->pin != *pin)
+  if (is_foreign && present->pin != *pin) {
     return refuse(errc::net_tls_identity, directory.certificate(),
                   "it is not the certificate of " + key_file);
+  }
   const UnixMillis real = SystemClock().now();
   const UnixMillis latest = std::max(real, now);
   const bool fits = present && present->pin == *pin && present->end > latest + own_certificate_lead;
@@ -87,9 +88,10 @@ Outcome<Settings> rotate_tls_key(const Directory& directory, UnixMillis now, Lan
   if (settings.joined || settings.tls_pin.empty())
     return refuse(errc::usage_wrong, directory.root(), phrase::no_tls_key.format(language));
   DAYMARK_TRY(const auto present, present_certificate(directory));
-  if (present && !present->is_own)
+  if (present && !present->is_own) {
     return refuse(errc::usage_wrong, directory.certificate(),
                   phrase::foreign_certificate.format(language));
+  }
   // If this is interrupted after the first step, `daymark up` completes the others.
   DAYMARK_CHECK(write_new_tls_key(directory));
   DAYMARK_CHECK(refresh_certificate(directory, settings, now));

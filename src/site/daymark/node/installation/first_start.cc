@@ -190,10 +190,11 @@ void warn_about_old_address(const Directory& directory, const SetupOptions& opti
   const Outcome<RemoteAccess> saved = remote_access(directory, settings);
   if (options.tls_ca.empty() || !saved) return;
   if (settings.verification == Verification::pin ||
-      read_ca_option(options.tls_ca).value_or(saved->tls_ca) != saved->tls_ca)
+      read_ca_option(options.tls_ca).value_or(saved->tls_ca) != saved->tls_ca) {
     write_log(LogLevel::warning, "up",
               "--tls-ca differs from the saved CA, which is used instead; `daymark up address "
               "--tls-ca` changes it");
+  }
 }
 
 /// A service whose command line has --profile still starts after an amendment gave the profile up.

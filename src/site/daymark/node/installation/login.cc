@@ -53,16 +53,19 @@ Outcome<void> check_login_request(const Context& context) {
   if (!url) return wrong("URL", "Specify the authority's URL, such as https://fleet.example.org.");
   if (!url->tls && !net::is_loopback(*url))
     return wrong("URL", "The URL must begin with https://.");
-  if (!from_hex_fixed<sizeof(Digest)>(context.fingerprint))
+  if (!from_hex_fixed<sizeof(Digest)>(context.fingerprint)) {
     return wrong("--fingerprint",
                  "Specify the 64 digits that `daymark up` prints on the authority's machine.");
-  if (context.key.empty() && context.credential.empty())
+  }
+  if (context.key.empty() && context.credential.empty()) {
     return wrong("--key",
                  "Specify a party's key with --key, or a credential file with --credential.");
-  if (context.key.contains("pin-value"))
+  }
+  if (context.key.contains("pin-value")) {
     return wrong(
         "--key",
         "The URI is saved, so it must not contain the PIN. Use pin-source or DAYMARK_TOKEN_PIN.");
+  }
   return {};
 }
 

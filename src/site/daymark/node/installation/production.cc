@@ -95,6 +95,14 @@ class ProductionPlanner {
     return read_party_key(file, party, client::party_names(facts_.charter, ~tlog::MemberSet{0}));
   }
 
+  /// Is empty if the party can keep its present key.
+  [[nodiscard]] std::string why_key_is_needed(const order::PartySpec& party) const {
+    if (party.key.sign == crypto::PublicKey{})
+      return fmt::format("The {} has no key yet.", party.key.name);
+    if (request_.parties.empty() || secret_of(party.key).empty()) return {};
+    return fmt::format("{}/{}.pub is missing.", request_.parties, party.key.name);
+  }
+
   /// A party keeps the keys that it already holds elsewhere, unless the directory has new ones.
   ChecklistItem hand_over(order::PartySpec& party) const {
     const std::string name = party.key.name;
@@ -110,11 +118,8 @@ class ProductionPlanner {
     const auto key = given(name, ".pub");
     const auto spare = given(name, "-spare.pub");
     if (!key || !spare) return unmet(describe(key ? spare.error() : key.error()));
-    if (!*key && party.key.sign == crypto::PublicKey{})
-      return unmet(fmt::format("The {} has no key yet.", name));
-    if (!*key && !request_.parties.empty() && !secret_of(party.key).empty()) {
-      return unmet(fmt::format("{}/{}.pub is missing.", request_.parties, name));
-    }
+    if (const std::string why = *key ? "" : why_key_is_needed(party); !why.empty())
+      return unmet(why);
     const bool is_new = *key && (*key)->sign != party.key.sign;
     if (is_new || *spare || (party.spare && !secret_of(*party.spare).empty())) party.spare = *spare;
     party.key = key->value_or(party.key);
