@@ -37,7 +37,10 @@ for mode in http tcp; do
   succeeds on $mode daymark up address http://127.0.0.1:$port
   run_on $mode $mode.log host run --poll $wait
 done
-shortened() { until_true grep -q "a proxy ended an idle request" "$1" || until_true grep -q "a proxy ended an idle request" "$1"; }
+shortened() { # LOG : two of Debian's timeouts take longer than until_true waits
+  for _ in 1 2 3; do ! until_true grep -q "a proxy ended an idle request" "$1" || return 0; done
+  return 1
+}
 announced() { on "$1" daymark status --chip gpu0 --json | jq -e '.announced | length == 1'; }
 for mode in http tcp; do check "the host notices the timeout in $mode mode" shortened "$work/$mode.log"; done
 on hub json 0 .submitted order draft suspend --for 1h --reason review --propose --expires 1h

@@ -210,15 +210,22 @@ Millis Client::next_wait() {
 }
 
 /// Returns true if the request should be repeated at once. If that succeeds, the authority never
-/// went away, so a proxy has a timeout that later requests must stay below.
+/// went away. If it happens twice after the same time, a proxy has a timeout that later requests
+/// must stay below.
 bool Client::note_cut(const Outcome<net::HttpResponse>& http, Millis wait, Millis took) {
   const std::optional<Millis> before = std::exchange(cut_after_, std::nullopt);
   if (looks_cut(http, wait, took)) {
     cut_after_ = took;
     return true;
   }
-  if (!before || !http || http->status != 200) return false;
-  shortened_wait_ = Millis{before->value * 4 / 5};
+  if (!http || http->status != 200) return false;
+  if (!before) {
+    if (wait == options_.wait && took >= wait) shortened_wait_ = {};
+    return false;
+  }
+  const Millis earlier = std::exchange(shortened_wait_, Millis{before->value * 4 / 5});
+  shortened_until_ = {};
+  if (std::abs((earlier - shortened_wait_).value) > shortened_wait_.value / 10) return false;
   shortened_until_ = clock_.tick() + shortened_wait_life;
   write_log(LogLevel::info, "host",
             "a proxy ended an idle request, so requests now wait for at most " +

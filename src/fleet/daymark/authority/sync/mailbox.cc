@@ -158,7 +158,8 @@ Result<bool> Mailbox::post_attestation(ByteView attestation, UnixMillis now) {
       queue(*name);
   }
   const Verdict& verdict = find(gpu, Kind::attestation)->verdict;
-  DAYMARK_CHECK(result_of(verdict.error));
+  // One that the authority has postponed is sent again, so nothing has failed.
+  if (verdict.error != errc::authority_rate) DAYMARK_CHECK(result_of(verdict.error));
   return verdict.finding == Errc{};
 }
 
