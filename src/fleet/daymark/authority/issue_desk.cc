@@ -13,8 +13,9 @@ namespace {
 
 /// Less than the time in which a drafted batch may enter the log.
 constexpr Millis draft_lasts = hours(20);
-/// In a large fleet no second passes without a request.
-constexpr int looks_waited_max = 10;
+/// In a large fleet no second passes without a request. After an outage, its hosts need about half
+/// a minute to reconnect, and each batch before that only slows them down.
+constexpr int looks_waited_max = 45;
 /// After an outage, hosts return one by one as their retries fall due, and many have no licence.
 constexpr Millis recovery_time = minutes(10);
 constexpr Millis recovery_interval = seconds(5);

@@ -242,13 +242,15 @@ Millis Client::exchange(net::HttpConnection& connection) {
   request.wait = wait;
   hurry_ = wait.value > 0 ? std::stop_source() : std::stop_source(std::nostopstate);
   const std::stop_token hurry = hurry_.get_token();
+  // After an outage, thousands of handshakes queue up. One that is given up must be done again.
+  const Millis connect_timeout = seconds(state_ ? 10 : 40);
   mutex_.unlock();
   const TickMillis sent = clock_.tick();
   const Outcome<net::HttpResponse> http =
       connection.send({"POST",
                        authority_.url() + "/sync",
                        {text_of(print_request(request)), "application/cbor"},
-                       {.connect_timeout = seconds(10), .answer_timeout = wait + seconds(30)},
+                       {.connect_timeout = connect_timeout, .answer_timeout = wait + seconds(30)},
                        hurry});
   Outcome<Response> response = response_in(http, request);
   // A new connection lets a load balancer choose another replica. A server that is only busy

@@ -5,6 +5,7 @@
 #include "daymark/authority/error_status.h"
 #include "daymark/authority/services_testing.h"
 #include "daymark/authority/sync/client.h"
+#include "daymark/authority/sync/return_surge.h"
 #include "daymark/authority/sync/statements_testing.h"
 
 namespace daymark::authority::sync {
@@ -199,6 +200,25 @@ TEST(SyncFallback, AnAuthorityWithoutTheRouteGetsEachStatementOnItsOwn) {
   client.end_round(seconds(30));
   EXPECT_TRUE(client.post_receipt(test_receipt(1)));
   EXPECT_TRUE(authority::testing::comes_true([&] { return stored == 2; }));
+}
+
+TEST(ReturnSurge, NeedsManyHostsThatSendEverythingAtOnce) {
+  Request renewing;
+  renewing.statements = {{Kind::renewal, {}, {}}};
+  Request returning;
+  returning.statements = {
+      {Kind::renewal, {}, {}}, {Kind::attestation, {}, {}}, {Kind::name, {}, {}}};
+  ReturnSurge surge;
+  TickMillis now{1};
+  for (int i = 0; i < 500; ++i, now = now + Millis{100}) {
+    EXPECT_FALSE(surge.note(returning, now));
+    for (int j = 0; j < 10; ++j)
+      EXPECT_FALSE(surge.note(renewing, now));
+  }
+  for (int i = 0; i < 100; ++i)
+    surge.note(returning, now);
+  EXPECT_TRUE(surge.note({}, now + seconds(29)));
+  EXPECT_FALSE(surge.note({}, now + seconds(30)));
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "daymark/authority/retry_loop.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/authority/sync/news.h"
+#include "daymark/authority/sync/return_surge.h"
 #include "daymark/authority/sync/writer.h"
 #include "daymark/authority/trouble_internal.h"
 
@@ -22,14 +23,14 @@ constexpr Millis refresh_period = seconds(5);
 /// Bounds the size of a query, and lets the first responses leave while the rest are made.
 constexpr std::size_t hosts_at_once = 256;
 
-/// Beacon receipts and usage summaries cost the most to verify, and no GPU waits for them. A host
-/// that also asks for licences is coming back from an outage, and those go before its attestations
-/// and names too. The host sends all of them again.
-void postpone_costly(std::span<Submission> submissions) {
-  const bool renews = std::ranges::count(submissions, Kind::renewal, &Submission::kind) != 0;
+/// Beacon receipts and usage summaries cost the most to verify, and no GPU waits for them. While
+/// the fleet returns from an outage, licences go before attestations and names too. The host sends
+/// all of them again.
+void postpone_costly(std::span<Submission> submissions, bool is_fleet_returning) {
   for (Submission& one : submissions) {
     const bool is_costly = one.kind == Kind::ranging || one.kind == Kind::summary;
-    const bool can_wait = renews && (one.kind == Kind::attestation || one.kind == Kind::name);
+    const bool can_wait =
+        is_fleet_returning && (one.kind == Kind::attestation || one.kind == Kind::name);
     if (is_costly || can_wait) one.stored = refuse(errc::authority_rate, "/sync");
   }
 }
@@ -159,7 +160,9 @@ class Server::Core {
     if (backlog_ > backlog_max)
       return finish(call, retry_later(Failure(errc::authority_busy, "/sync"), seconds(2)));
     call->submissions = submissions_of(call->request, call->caller);
-    if (backlog_ > backlog_with_round_trips_max) postpone_costly(call->submissions);
+    const bool is_returning = surge_.note(call->request, now_);
+    if (is_returning || backlog_ > backlog_with_round_trips_max)
+      postpone_costly(call->submissions, is_returning);
     call->load = load_of(call->submissions);
     backlog_ += call->load;
     authority_.statements().store_then(
@@ -239,6 +242,7 @@ class Server::Core {
   TickMillis now_;
   std::optional<TickMillis> refreshed_;
   std::optional<CurrentGrants> grants_;
+  ReturnSurge surge_;
   std::size_t backlog_ = 0;                               ///< Statements that the writer has.
   std::set<std::pair<std::string, CallPointer>> open_;    ///< By credential.
   std::set<std::pair<TickMillis, CallPointer>> waiting_;  ///< Those of them without news.
