@@ -194,7 +194,7 @@ archive() {
   jq '.validity = {least: "7d", most: "7d"}' "$work/rules.json" >"$work/run/rules.json"
   program=(daymark --clock-file "$work/clock")
   serve --issue "$work/run/terms.json"
-  load sync request round
+  load sync attest request round
   spawn signer "${program[@]}" signer run --key "$work/keys/authority.key" --rules "$work/run/rules.json" "${access[@]}"
   load await-licences
   while ((batches == 0 || hour - first_hour < 7 * 24)); do
