@@ -16,7 +16,7 @@ const fleetPause = 4 * second;
 const pausePerWork = 4;
 const askedPerRound = 50;
 const healthShape = object({
-  problems: list(object({ message: text, fix: text })),
+  problems: list(object({ code: text, message: text, fix: text })),
   issues_licences: flag,
 });
 

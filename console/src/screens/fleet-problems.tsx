@@ -29,7 +29,10 @@ function licenceProblem(kind: LicenceProblem, gpus: Outlook[]): Problem[] {
 
 /** Causes come before their effects. */
 export function problemsOf({ watch, outlooks }: Snapshot): Problem[] {
-  const reported = watch.health?.problems ?? [];
+  // The page finds silent GPUs itself, from their signed states.
+  const reported = (watch.health?.problems ?? []).filter(
+    ({ code }) => code !== 'hosts_silent' || watch.fleet.areStatementsWithheld,
+  );
   const overdue = outlooks.filter(({ isOverdue }) => isOverdue);
   const denied = outlooks.filter(({ isDenied, standing }) => isDenied && standing !== 'released');
   const stopped = denied.filter(({ denial }) => denial);

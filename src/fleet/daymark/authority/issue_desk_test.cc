@@ -54,10 +54,10 @@ TEST_F(IssueDeskTest, DraftsOnceAChipHasAsked) {
   EXPECT_FALSE(look()) << "the same request";
 }
 
-TEST_F(IssueDeskTest, RequestsThatNeverPauseDelayABatchByTenLooks) {
-  for (std::uint64_t counter = 1; counter <= 11; ++counter) {
+TEST_F(IssueDeskTest, RequestsThatNeverPauseDelayABatchByFortyFiveLooks) {
+  for (std::uint64_t counter = 1; counter <= 46; ++counter) {
     ASSERT_TRUE(office().renewals->take_one(testing::signed_request({1, counter})));
-    EXPECT_EQ(desk.look(terms, hours(1)), counter == 11);
+    EXPECT_EQ(desk.look(terms, hours(1)), counter == 46);
   }
 }
 

@@ -68,7 +68,8 @@ class GrowingTiles final : public tlog::LogDisk {
   }
 
   Outcome<std::vector<std::string>> list(const std::string& folder) override {
-    if (folder.ends_with(".p")) return std::vector<std::string>();
+    // Only the widest form of a tile is stored, so there is none to remove.
+    if (partial_tile(folder + "/1")) return std::vector<std::string>();
     return disk_->list(folder);
   }
 
