@@ -145,7 +145,8 @@ class Namespaces(unittest.TestCase):
         pathlib.Path("mixed.json").write_text(json.dumps(near + json.loads(pathlib.Path("probes.json").read_text())))
         self.children.append(start("", HERE / "mocks.py", "--probes", "mixed.json", "--port", 8001, "--port-file", "mixed-port"))
         wait_for("mixed-port")
-        daymark("locate", "probe", "--network", "globalping", "--out", "mixed", *self.aim("honest"), "--probes", "3", "--api", "http://127.0.0.1:8001/v1")
+        daymark("locate", "probe", "--network", "globalping", "--out", "mixed", *self.aim("honest"), "--probes", "3",
+                "--api-key-file", "key", "--api", "http://127.0.0.1:8001/v1")
         self.assertEqual(len(self.verdict("honest", "mixed")["landmarks"]), 3)
 
     def test_a_relay_only_adds_delay(self):
