@@ -16,7 +16,7 @@ trap 'stop_joined $?; stop_all' EXIT
 set_clock 2026-03-01T00:00:00Z
 wait_hours() { offset=$((offset + $1 * 3600000)) && write_clock; }
 prints() { # PATTERN ARGUMENT…
-  told "${@:2}" >"$work/text" 2>&1
+  told "${@:2}" 2>&1 | cat >"$work/text" # cat waits for the filter of stderr too.
   if grep -Eq -- "$1" "$work/text"; then pass; else fail "daymark ${*:2}: no '$1' in $(cat "$work/text")"; fi
 }
 
