@@ -74,7 +74,7 @@ same "no file has the password" "" "$(grep -rlI hunter "$work/host" "$work/fleet
 
 list=(chip list --credential "$work/fleet/client/operator.credential" --authority)
 fails net_tls_pin 192.0.2.8 "${list[@]}" https://192.0.2.8:7100 --tls-pin "$(printf '%064d' 0)"
-fails net_tls_certificate 192.0.2.8 "${list[@]}" https://192.0.2.8:7100
+DAYMARK_HOME=$work/stranger fails net_tls_certificate 192.0.2.8 "${list[@]}" https://192.0.2.8:7100
 fails net_proxy_refused "status 403" "${list[@]}" https://192.0.2.8:7101
 fails net_unreachable 198.51.100.1:3128 "${list[@]}" https://192.0.2.8:7199
 
