@@ -102,7 +102,9 @@ Outcome<std::vector<std::vector<Byte>>> Memory::entries() const {
 Outcome<void> Memory::adopt(const std::vector<std::vector<Byte>>& entries,
                             const std::string& checkpoint) {
   const std::vector<ByteView> views(entries.begin(), entries.end());
-  return log_->adopt(views, checkpoint);
+  // A call that a crash or a full disk interrupted may have stored some of them.
+  const auto stored = std::min<std::uint64_t>(log_->size().value - size().value, views.size());
+  return log_->adopt(std::span(views).subspan(stored), checkpoint);
 }
 
 }  // namespace daymark::monitor

@@ -50,7 +50,7 @@ class Memory {
   [[nodiscard]] bool has_log() const { return log_ != nullptr; }
 
   /// Entries that were verified.
-  [[nodiscard]] TreeSize size() const { return log_ ? log_->size() : TreeSize{0}; }
+  [[nodiscard]] TreeSize size() const { return log_ ? log_->settled() : TreeSize{0}; }
 
   /// All of them. Errors: errc::log_corrupt, those of the disk.
   [[nodiscard]] Outcome<std::vector<std::vector<Byte>>> entries() const;

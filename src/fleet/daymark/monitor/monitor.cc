@@ -1,6 +1,7 @@
 #include "daymark/monitor/monitor.h"
 
 #include <algorithm>
+#include <iterator>
 #include <limits>
 
 #include <fmt/format.h>
@@ -149,6 +150,13 @@ SeenEntry Monitor::fresh_entry(std::size_t position, bool needs_time) const {
   const LeafIndex index{tree_.size().value - fresh_.size() + position};
   constexpr LoggedSpan unknown{{0}, {std::numeric_limits<std::int64_t>::max()}};
   return {index, fresh_[position], needs_time ? book_.logged(index, tree_) : unknown, {}};
+}
+
+UnixMillis Monitor::witnessed_at() const {
+  UnixMillis out;
+  for (const KnownHead& head : book_.heads())
+    out = std::max(out, head.witnessed_at.value_or(out));
+  return out;
 }
 
 std::vector<Alarm> Monitor::take_alarms() {
@@ -338,16 +346,18 @@ bool Monitor::learn() {
 
 /// The count is saved after the alarms: after a crash an alarm may be told twice, never not at all.
 Outcome<void> Monitor::examine() {
-  if (fresh_.empty()) return {};
+  if (fresh_.empty() && unsaved_.empty()) return {};
   const std::uint64_t first = tree_.size().value - fresh_.size();
   for (std::uint64_t i = 0; fleet_ && i < fresh_.size(); ++i) {
     const bool is_new = first + i >= examined_;
     const bool needs_time = is_new || !is_order_of_kind(fresh_[i], order::OrderKind::license);
     std::vector<Alarm> found = fleet_->take(fresh_entry(i, needs_time));
-    if (is_new) DAYMARK_CHECK(raise_all(std::move(found)));
+    if (is_new) std::ranges::move(found, std::back_inserter(unsaved_));
   }
   fresh_.clear();
   DAYMARK_CHECK(set_policies());
+  DAYMARK_CHECK(raise_all(unsaved_));
+  unsaved_.clear();
   if (examined_ == tree_.size().value) return {};
   examined_ = tree_.size().value;
   return memory_.set_examined(examined_);

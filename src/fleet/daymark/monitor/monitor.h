@@ -107,6 +107,9 @@ class Monitor {
   /// Whether the last round got a head from the log or a mirror, and has all entries up to it.
   [[nodiscard]] bool is_up_to_date() const { return published_ && *published_ <= tree_.size(); }
 
+  /// When the witnesses last cosigned a head that this monitor has seen, or 0.
+  [[nodiscard]] UnixMillis witnessed_at() const;
+
   /// What the log says about the fleet. It is null under a policy alone.
   [[nodiscard]] const FleetView* fleet() const { return fleet_.get(); }
 
@@ -148,6 +151,7 @@ class Monitor {
   std::string origin_;
   std::vector<std::vector<Byte>> fresh_;  ///< entries that are verified but not judged
   std::uint64_t examined_ = 0;            ///< entries that an earlier monitor told of
+  std::vector<Alarm> unsaved_;            ///< Those that examine has found but could not raise yet.
   std::vector<Alarm> alarms_;
   std::set<std::string> said_;
   std::set<std::string> refuted_;  ///< heads that are known not to continue the tree

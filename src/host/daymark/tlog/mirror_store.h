@@ -29,6 +29,9 @@ class MirrorStore final : public MirrorArchive {
   /// those of verify_log_signature and of the disk.
   [[nodiscard]] Outcome<void> adopt(std::span<const ByteView> entries, std::string_view checkpoint);
 
+  /// The number of entries that the tiles have. After an interrupted adopt it is less than size().
+  [[nodiscard]] TreeSize settled() const { return store_.settled(); }
+
   /// Serves `checkpoint`, which bears the mirror's own cosignature. Errors: those of
   /// TiledStore::publish.
   [[nodiscard]] Outcome<void> publish(std::string_view checkpoint) {
