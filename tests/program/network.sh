@@ -105,6 +105,13 @@ succeeds on late dm up --detach --join "$(token)" --chips simulated:1
 check "a new host has no pin" jq -e '.verification == "ca_file" and .joined.tls_pin == ""' "$work/late/law/settings.json"
 on maker names 3 "$url" up address $url --tls-ca "$work/other-ca.pem"
 on maker json 0 .changed up address $url --tls-ca "$work/ca.pem"
+openssl x509 -in "$work/ca.pem" -outform DER -out "$work/ca.der"
+sed 's/$/\r/' "$work/ca.pem" | iconv -t UTF-16 >"$work/ca.utf16"
+sed 's/^/    /; G' "$work/other-ca.pem" "$work/ca.pem" >"$work/ca.pasted"
+for form in der utf16 pasted; do
+  on maker json 0 '.items != []' chip list --tls-ca "$work/ca.$form"
+  on maker json 0 '.party == "maker"' login --tls-ca "$work/ca.$form"
+done
 
 # A renewal with the same key needs no restart, and one that is about to expire is reported.
 authority=$(pgrep -f "authority serve --dir $work/hub")

@@ -1,14 +1,19 @@
 #include "daymark/net/certificates.h"
 
+#include <algorithm>
 #include <array>
 #include <memory>
+#include <sstream>
 
 #include <arpa/inet.h>
+#include <openssl/err.h>
 #include <openssl/evp.h>
 #include <openssl/pem.h>
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
+#include "daymark/base/encoding.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/tls_internal.h"
@@ -124,6 +129,23 @@ Outcome<std::string> certify_key(const std::string& key, std::span<const std::st
                     ::X509_sign(out.get(), read.get(), ::EVP_sha256()) > 0;
   if (!made) return refuse(errc::net_tls_identity, {});
   return print_pem([&](BIO* to) { return ::PEM_write_bio_X509(to, out.get()); });
+}
+
+std::string normalise_certificates(const std::string& contents) {
+  const ByteView bytes = bytes_of(contents);
+  const unsigned char* next = bytes.data();
+  const PartOwned<X509> der(::d2i_X509(nullptr, &next, std::ssize(bytes)));
+  ::ERR_clear_error();
+  if (der && next == bytes.data() + bytes.size())
+    return print_pem([&](BIO* to) { return ::PEM_write_bio_X509(to, der.get()); }).value_or("");
+  Outcome<DecodedText> decoded = decode_text(contents);
+  if (!decoded) return contents;
+  std::ranges::replace(decoded->text, '\r', '\n');
+  std::istringstream lines(decoded->text);
+  std::string out;
+  for (std::string line; std::getline(lines, line);)
+    if (!trim(line).empty()) out.append(trim(line)).push_back('\n');
+  return out;
 }
 
 Outcome<CertificateFacts> inspect_certificate(const std::string& certificate) {

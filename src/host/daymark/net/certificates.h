@@ -26,6 +26,10 @@ inline constexpr Millis certificate_life = days(3650);
                                                std::span<const std::string> hosts, UnixMillis from,
                                                UnixMillis until);
 
+/// Converts the contents of a certificate file to plain PEM. It may be DER, or PEM with another
+/// encoding, other line endings or indentation. Anything else remains for the caller to refuse.
+[[nodiscard]] std::string normalise_certificates(const std::string& contents);
+
 struct CertificateFacts {
   Digest pin{};
   UnixMillis end;

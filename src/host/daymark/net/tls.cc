@@ -13,6 +13,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
+#include "daymark/net/certificates.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/tls_internal.h"
 
@@ -172,7 +173,8 @@ Outcome<ssl::context> client_context(const TlsTrust& trust) {
   TlsErrorCode error;
   if (!trust.ca_file.empty()) {
     DAYMARK_TRY(const std::vector<Byte> authorities, read_file(trust.ca_file, pem_size_max));
-    error = context.add_certificate_authority(buffer_of(authorities), error);
+    const std::string pem = normalise_certificates(std::string(text_of(authorities)));
+    error = context.add_certificate_authority(buffer_of(bytes_of(pem)), error);
   } else {
     const std::string bundle = system_ca_bundle("");
     error = bundle.empty() ? context.set_default_verify_paths(error)

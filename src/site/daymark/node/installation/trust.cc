@@ -67,11 +67,12 @@ Outcome<RemoteAccess> remote_access(const Directory& directory, const Settings& 
 Outcome<std::string> read_ca_option(const std::string& file) {
   constexpr std::size_t size_max = 16'384;
   if (file == system_cas) return std::string();
-  DAYMARK_TRY(std::string text, read_text(file, 16UL << 20U));
+  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(file, 16UL << 20U));
+  std::string text = net::normalise_certificates(std::string(text_of(bytes)));
   const auto wrong = [&](const char* why) { return refuse(errc::net_tls_trust, file, why); };
   if (text.contains("PRIVATE KEY"))
     return wrong("it contains a private key; give only the CA's certificate");
-  if (!net::inspect_certificate(text)) return wrong("it contains no certificate in PEM");
+  if (!net::inspect_certificate(text)) return wrong("it contains no certificate in PEM or DER");
   if (text.size() > size_max)
     return wrong("it is larger than 16 KiB; for the system's CAs, pass `--tls-ca system`");
   return text;
