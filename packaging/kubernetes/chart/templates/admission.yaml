@@ -2,7 +2,7 @@
 {{- $tls := (lookup "v1" "Secret" .Release.Namespace "daymark-gate-tls").data }}
 {{- if not $tls }}
 {{- $name := printf "daymark-gate.%s.svc" .Release.Namespace }}
-{{- $new := genSelfSignedCert $name nil (list $name) 3650 }}
+{{- $new := genSelfSignedCert $name nil (list $name) 36500 }}
 {{- $tls = dict "tls.crt" (b64enc $new.Cert) "tls.key" (b64enc $new.Key) }}
 {{- end }}
 apiVersion: v1

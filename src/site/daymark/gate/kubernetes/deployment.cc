@@ -13,9 +13,9 @@
 #include "daymark/base/file.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/webhook.h"
+#include "daymark/net/certificates.h"
 #include "daymark/net/endpoint.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/tls_identity.h"
 
 namespace daymark::kubernetes {
 
@@ -58,11 +58,15 @@ Outcome<WebhookCertificate> create_webhook_certificate(const std::string& direct
   if (std::error_code none; std::filesystem::exists(out.files.certificate_file, none)) {
     return refuse(errc::file_exists, out.files.certificate_file);
   }
-  DAYMARK_TRY(const net::MadeCertificate made, net::make_certificate(dns_name, now));
+  // The webhook may change neither its Secret nor the caBundle, so it could not renew this.
+  constexpr Millis life = days(36'500);
+  DAYMARK_TRY(const std::string key, net::make_tls_key());
+  const Outcome<std::string> certificate = net::certify_key(key, {&dns_name, 1}, now, now + life);
+  if (!certificate) return refuse(errc::net_tls_identity, dns_name);
   DAYMARK_CHECK(make_folder(directory));
-  DAYMARK_CHECK(write_new_file(out.files.key_file, bytes_of(made.key), FileMode::secret));
-  DAYMARK_CHECK(write_new_file(out.files.certificate_file, bytes_of(made.certificate)));
-  out.ca_bundle = to_base64(bytes_of(made.certificate));
+  DAYMARK_CHECK(write_new_file(out.files.key_file, bytes_of(key), FileMode::secret));
+  DAYMARK_CHECK(write_new_file(out.files.certificate_file, bytes_of(*certificate)));
+  out.ca_bundle = to_base64(bytes_of(*certificate));
   return out;
 }
 

@@ -29,7 +29,7 @@ struct WebhookCertificate {
 };
 
 /// Creates a self-signed tls.crt and tls.key in `directory`. Errors: errc::file_exists, in which
-/// case neither file is created; errc::file_not_written; those of net::make_certificate.
+/// case neither file is created; errc::file_not_written; errc::net_tls_identity.
 [[nodiscard]] Outcome<WebhookCertificate> create_webhook_certificate(const std::string& directory,
                                                                      const std::string& dns_name,
                                                                      UnixMillis now);

@@ -8,7 +8,9 @@
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/time.h"
 #include "daymark/gate/admission_errors.h"
+#include "daymark/net/certificates.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::kubernetes {
@@ -38,6 +40,10 @@ TEST(Deployment, CertificateIsNeverReplacedOrGivenANewKey) {
   };
   const WebhookCertificate made = create().value();
   EXPECT_EQ(made.ca_bundle, to_base64(read_file(made.files.certificate_file).value()));
+  EXPECT_EQ(
+      to_rfc3339(net::inspect_certificate(read_text(made.files.certificate_file).value())->end)
+          .substr(0, 4),
+      "2126");
   ASSERT_TRUE(std::filesystem::remove(made.files.key_file));
   EXPECT_EQ(create().error().error.code, errc::file_exists);
   EXPECT_FALSE(std::filesystem::exists(made.files.key_file));
