@@ -1,4 +1,6 @@
 // daymark order draft|batch|propose|leaves|sign|submit|apply|show|appeal: from a draft to the log.
+#include <filesystem>
+
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
@@ -16,6 +18,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/batch_review.h"
+#include "daymark/authority/client/order_lookup.h"
 #include "daymark/authority/leaf_list.h"
 #include "daymark/authority/order_check.h"
 #include "daymark/base/errors.h"
@@ -289,8 +292,11 @@ Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access, boo
   return Exit::success;
 }
 
-bool is_hash(const std::string& text) {
-  return text.size() == 64 && from_hex(text).has_value();
+/// A whole hash needs no authority, so that an appeal can be signed offline.
+Outcome<Digest> order_hash_of(const std::string& text, const AuthorityAccess& access) {
+  if (text.size() == 64 || !client::is_hash_prefix(text)) return hex_argument<32>("ORDER", text);
+  DAYMARK_TRY(const authority::AuthorityClient server, client_of(access));
+  return client::find_order(server, text);
 }
 
 /// The history of a submitted order, one line per event.
@@ -307,7 +313,8 @@ std::string timeline_text(const nlohmann::json& order) {
 }
 
 Outcome<Exit> show_timeline(const SignOptions& options, const Session& session) {
-  const std::string path = "/orders/" + options.file;
+  DAYMARK_TRY(const Digest hash, order_hash_of(options.file, options.authority));
+  const std::string path = "/orders/" + to_hex(hash);
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string body, client.get(path));
   DAYMARK_TRY(const nlohmann::json order, about(internal::parse_json(body), client.url() + path));
@@ -335,7 +342,7 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   }
   DAYMARK_TRY(const auto key, signers.open(key_name));
   order::AppealSource source{charter.fleet, {}, session.clock()->now(), options.text};
-  DAYMARK_TRY(source.order, hex_argument<32>("ORDER", options.order));
+  DAYMARK_TRY(source.order, order_hash_of(options.order, options.authority));
   DAYMARK_TRY(const std::vector<Byte> entry, order::make_appeal(source, *key));
   DAYMARK_CHECK(about(order::read_appeal_entry(entry), "--text"));
   if (!charter.party_of(crypto::key_id(key->public_key())))
@@ -356,7 +363,9 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
 }
 
 Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
-  if (is_hash(options.file)) return show_timeline(options, session);
+  std::error_code none;
+  const bool is_file = options.file.size() != 64 && std::filesystem::exists(options.file, none);
+  if (client::is_hash_prefix(options.file) && !is_file) return show_timeline(options, session);
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
   DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
@@ -511,7 +520,8 @@ void add_appeal(CLI::App& family, Session& session) {
   auto options = std::make_shared<AppealOptions>();
   CLI::App* command = family.add_subcommand(
       "appeal", "Appeal against a suspension with a public statement from the owner");
-  command->add_option("order", options->order, "Hash of the suspension order")->required();
+  command->add_option("order", options->order, "Hash of the suspension order, or its first digits")
+      ->required();
   add_authority_options(*command, options->authority);
   command->add_option(
       "--key", options->key,

@@ -144,7 +144,7 @@ Outcome<HttpResponse> get_orders(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const Page page, page_of(call));
   DAYMARK_TRY(auto orders, authority.records().orders_page(page));
   const std::string next = cut_page(page, orders);
-  DAYMARK_TRY(std::string text, orders_view(orders, charter, next));
+  DAYMARK_TRY(std::string text, orders_view(orders, charter, next, &authority.orders().charters()));
   return net::json_response(200, std::move(text));
 }
 
@@ -165,7 +165,7 @@ Outcome<HttpResponse> get_order(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(facts.order, stored_order(authority, call.arguments[0]));
   DAYMARK_TRY(facts.appeals, authority.records().appeals(facts.order.hash));
   DAYMARK_TRY(facts.confirmations, confirmations_of(authority, facts));
-  DAYMARK_TRY(std::string text, order_view(facts, charter));
+  DAYMARK_TRY(std::string text, order_view(facts, charter, &authority.orders().charters()));
   return net::json_response(200, std::move(text));
 }
 
@@ -397,7 +397,7 @@ Outcome<HttpResponse> get_chip(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto verdicts, authority.records().documents(DocumentKind::verdict, id));
   for (const Document& verdict : verdicts)
     facts.verdict_json.emplace_back(text_of(verdict.body));
-  DAYMARK_TRY(std::string text, chip_view(facts, charter));
+  DAYMARK_TRY(std::string text, chip_view(facts, charter, &authority.orders().charters()));
   return net::json_response(200, std::move(text));
 }
 

@@ -67,7 +67,15 @@ std::string_view stream_name(order::Stream stream) {
   return "none";
 }
 
-Outcome<OrderedJson> order_json(const StoredOrder& stored, const order::Charter& charter) {
+order::Charter charter_named_by(const order::Order& order, const order::Charter& in_force,
+                                const CharterChain* chain) {
+  if (chain == nullptr || order.charter == in_force.hash) return in_force;
+  const DatedCharter* const named = chain->find(order.charter);
+  return named == nullptr ? in_force : order::parse_charter(named->encoded).value_or(in_force);
+}
+
+Outcome<OrderedJson> order_json(const StoredOrder& stored, const order::Charter& charter,
+                                const CharterChain* chain) {
   DAYMARK_TRY(const order::OrderFile file, about(order::parse_order_file(stored.file), "order"));
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
   OrderedJson out{{"hash", to_hex(stored.hash)},
@@ -78,7 +86,7 @@ Outcome<OrderedJson> order_json(const StoredOrder& stored, const order::Charter&
                   {"issued", to_rfc3339(parsed.issued)},
                   {"expires", to_rfc3339(parsed.expires)},
                   {"until", time_or_null(parsed.until)},
-                  {"signers", signer_names(file, charter)},
+                  {"signers", signer_names(file, charter_named_by(parsed, charter, chain))},
                   {"index", nullptr},
                   {"logged_at", nullptr},
                   {"binds_at", nullptr}};
@@ -187,16 +195,19 @@ bool confirms(const StoredOrder& order, std::span<const StoredAppeal> appeals) {
          });
 }
 
-Outcome<std::string> order_view(const OrderFacts& facts, const order::Charter& charter) {
-  DAYMARK_TRY(OrderedJson out, order_json(facts.order, charter));
+Outcome<std::string> order_view(const OrderFacts& facts, const order::Charter& charter,
+                                const CharterChain* chain) {
+  DAYMARK_TRY(OrderedJson out, order_json(facts.order, charter, chain));
   DAYMARK_TRY(const order::OrderFile file,
               about(order::parse_order_file(facts.order.file), "order"));
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
   out["appeals"] = OrderedJson::array();
   for (const StoredAppeal& appeal : facts.appeals)
     out["appeals"].push_back(appeal_json(appeal, charter));
+  order::Charter named = charter_named_by(parsed, charter, chain);
+  named.bounds = charter.bounds;  // The order must end with the term that its appeals show.
   LifeFacts life{.order = &parsed,
-                 .charter = &charter,
+                 .charter = &named,
                  .signers = {},
                  .stored = &facts.order,
                  .appeals = facts.appeals,
@@ -212,10 +223,10 @@ Outcome<std::string> order_view(const OrderFacts& facts, const order::Charter& c
 }
 
 Outcome<std::string> orders_view(std::span<const StoredOrder> orders, const order::Charter& charter,
-                                 const std::string& next) {
+                                 const std::string& next, const CharterChain* chain) {
   OrderedJson items = OrderedJson::array();
   for (const StoredOrder& stored : orders) {
-    DAYMARK_TRY(OrderedJson item, order_json(stored, charter));
+    DAYMARK_TRY(OrderedJson item, order_json(stored, charter, chain));
     items.push_back(std::move(item));
   }
   return page_text(items, next);
@@ -242,12 +253,13 @@ Outcome<std::string> findings_view(std::span<const StoredFinding> findings,
   return page_text(items, next);
 }
 
-Outcome<std::string> chip_view(const ChipFacts& facts, const order::Charter& charter) {
+Outcome<std::string> chip_view(const ChipFacts& facts, const order::Charter& charter,
+                               const CharterChain* chain) {
   DAYMARK_TRY(OrderedJson out, short_json(facts));
   out["key"] = to_hex(facts.chip.key.bytes);
   out["orders"] = OrderedJson::array();
   for (const StoredOrder& stored : facts.orders) {
-    DAYMARK_TRY(OrderedJson item, order_json(stored, charter));
+    DAYMARK_TRY(OrderedJson item, order_json(stored, charter, chain));
     out["orders"].push_back(std::move(item));
   }
   out["verdicts"] = OrderedJson::array();

@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 
+#include "daymark/authority/charter_chain.h"
 #include "daymark/authority/chip_details.h"
 #include "daymark/authority/leaf_desk.h"
 #include "daymark/authority/records.h"
@@ -22,14 +23,17 @@ struct OrderFacts {
 [[nodiscard]] bool confirms(const StoredOrder& order, std::span<const StoredAppeal> appeals);
 
 /// Kind, stream and place, who signed, when it was logged, binds and ends, why; the appeals against
-/// it; and "life", its events with their times.
+/// it; and "life", its events with their times. `charter` is the one in force. Here and below, the
+/// signers and witnesses of an older order are named from its own charter in `chain`.
 [[nodiscard]] Outcome<std::string> order_view(const OrderFacts& facts,
-                                              const order::Charter& charter);
+                                              const order::Charter& charter,
+                                              const CharterChain* chain = nullptr);
 /// {"items":[…],"next"} of the same without appeals and life; `next` is the cursor of the page that
 /// follows, or empty.
 [[nodiscard]] Outcome<std::string> orders_view(std::span<const StoredOrder> orders,
                                                const order::Charter& charter,
-                                               const std::string& next = {});
+                                               const std::string& next = {},
+                                               const CharterChain* chain = nullptr);
 
 /// {"items":[…],"next"}: what each finding says, of which chip, and when it was on record.
 [[nodiscard]] Outcome<std::string> findings_view(std::span<const StoredFinding> findings,
@@ -46,7 +50,8 @@ struct ChipFacts {
   ChipDetails details = {};               // NOLINT(readability-redundant-member-init)
 };
 
-[[nodiscard]] Outcome<std::string> chip_view(const ChipFacts& facts, const order::Charter& charter);
+[[nodiscard]] Outcome<std::string> chip_view(const ChipFacts& facts, const order::Charter& charter,
+                                             const CharterChain* chain = nullptr);
 /// {"items":[…],"next"} with the short form of each chip.
 [[nodiscard]] Outcome<std::string> chips_view(std::span<const ChipFacts> chips,
                                               const std::string& next = {});
