@@ -116,6 +116,7 @@ std::string home_text(const health::Facts& facts, std::span<const health::Proble
   const std::string table =
       lines.empty() ? status_phrase::no_gpus.format(language) : print_table(lines, language);
   std::string out = table + status_phrase::host_line.format(language, facts.host);
+  if (lines.empty() && !facts.settings) out += status_phrase::fleet_list_hint.format(language);
   const auto is_waiting = [](const health::GpuFacts& gpu) {
     return gpu.state && is_pending(*gpu.state) && !gpu.is_declined;
   };

@@ -1,4 +1,6 @@
 // daymark why: explains a GPU's state, who restricted it and how to lift the restriction.
+#include <algorithm>
+
 #include "common/authority_access.h"
 #include "common/forecast_text.h"
 #include "common/home.h"
@@ -10,6 +12,7 @@
 #include "status/text.h"
 
 #include "daymark/agent/words.h"
+#include "daymark/authority/client/denial.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
@@ -69,6 +72,19 @@ void add_future(GpuView& view, const Outcome<authority::AuthorityClient>& server
   view.text += (view.text.ends_with('\n') ? "" : "\n") + future.text;
 }
 
+/// Says whether a denial is proposed. The field is null if the caller may not read the cases.
+void add_open_case(GpuView& view, const authority::AuthorityClient& server, const std::string& id,
+                   Language language) {
+  const auto cases = client::list_cases(server);
+  const bool is_open =
+      cases && std::ranges::any_of(*cases, [&](const client::ListedCase& one) {
+        return to_hex(one.chip.view()) == id && (one.state == authority::CaseState::notice ||
+                                                 one.state == authority::CaseState::decided);
+      });
+  view.document["denial_proposed"] = cases ? Json(is_open) : Json();
+  if (is_open) view.text += status_phrase::open_case_line.format(language, id);
+}
+
 /// The authority's descriptions of the orders that restrict the GPU.
 Outcome<Json> restricting_orders_json(const WhyOptions& options, const health::GpuFacts& gpu) {
   const std::vector<Digest> hashes = node::restricting_orders(gpu.state->status.status);
@@ -107,6 +123,7 @@ Outcome<Exit> explain_own_gpu(const WhyOptions& options, const std::string& sock
   if (options.socket.empty() || !options.authority.url.empty()) {
     const Outcome<authority::AuthorityClient> server = client_of(options.authority);
     const UnixMillis now = status.clock.fresh ? status.clock.earliest : session.clock()->now();
+    if (server) add_open_case(view, *server, id, language);
     add_future(view, server, id, language, grace_end_of(status, server, now));
   }
   session.print(view.document, view.text);
@@ -119,6 +136,7 @@ Outcome<Exit> explain_fleet_gpu(const WhyOptions& options, const Session& sessio
   DAYMARK_TRY(const std::string body, client.get("/chips/" + id));
   DAYMARK_TRY(const nlohmann::json record, about(internal::parse_json(body), client.url()));
   GpuView view = fleet_gpu_view(record, session.clock()->now(), session.language());
+  add_open_case(view, client, id, session.language());
   add_future(view, client, id, session.language());
   session.print(view.document, view.text);
   return Exit::success;
