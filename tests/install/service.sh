@@ -129,6 +129,17 @@ check_reboot() {
   check "NVIDIA's device files are created" inside test -e /dev/nvidiactl
 }
 
+# The command has quotes and a variable, as in the unit's example.
+check_watcher() {
+  cat >"$root/etc/default/daymark-watch" <<'END'
+DAYMARK_WATCH_COMMAND='echo "$DAYMARK_EVENT_SUMMARY" >>/var/lib/daymark/mail'
+OPTIONS="--every 1s"
+END
+  check "the watcher starts" inside systemctl enable --now daymark-watch
+  check "a suspension is signed" daymark order draft suspend --chip gpu0 --for 1h --reason "Export review" --propose
+  eventually "the watcher reports it" grep "is in the log.*Export review" "$root/var/lib/daymark/mail"
+}
+
 check_reinstall() { # COMMAND…
   local before
   before=$(unit_property InvocationID)
@@ -147,6 +158,7 @@ check_removal() { # COMMAND…
   check "removal" inside "$@"
   same "removal stops the service" inactive "$(unit_property ActiveState)"
   same "removal stops the watcher of groups" inactive "$(inside systemctl is-active daymark-groups)"
+  same "removal stops the watcher" inactive "$(inside systemctl is-active daymark-watch)"
   check "removal disables the service" test ! -L "$root/etc/systemd/system/multi-user.target.wants/daymark.service"
   check "removal keeps the data" test -s "$root/var/lib/daymark/law/fleet.charter"
 }
@@ -158,13 +170,18 @@ use_service() {
 }
 
 try_deb() {
+  local watcher
   check "installing the .deb" before_boot "${apt_get[@]}" install /opt/daymark.deb || return
   boot
   check "systemd accepts the units" inside sh -c 'cd /usr/lib/systemd/system && ! systemd-analyze verify --man=no daymark* 2>&1 | grep .'
   use_service
   check_sandbox
+  check_watcher
   check_reboot
+  eventually "the watcher starts at boot" inside systemctl is-active daymark-watch
+  watcher=$(inside systemctl show --property=InvocationID daymark-watch)
   check_reinstall dpkg --install /opt/daymark.deb
+  check "installing again restarts the watcher" test "$(inside systemctl show --property=InvocationID daymark-watch)" != "$watcher"
   echo DAYMARK_OPTIONS=--no-such-option >>"$options_file"
   inside systemctl restart daymark
   eventually "a wrong option is not retried" inside systemctl is-failed daymark

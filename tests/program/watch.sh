@@ -39,6 +39,7 @@ log_in owner maker regulator authority
 run_on authority signer.log signer run --poll-ms 200
 signer=$!
 on owner json 1 '.complete and [.events[].kind] == ["amendment"]' watch --once
+handover=$(jq -r '.events[0].subject' "$work/answer")
 on owner json 0 '.problems == []' doctor
 advance_clock 74h
 advance_clock 25h
@@ -61,10 +62,22 @@ eventually "the proposal arrives late" alerted proposal suspend
 eventually "the restriction names the GPU" alerted restriction node/gpu0
 check "it has the reason" alerted restriction "Export review"
 same "mails about the restriction" 1 "$(grep -c 'order for node/gpu0' "$work/mail")"
-on owner json 0 .hash order appeal "$order" --text "The review names another GPU."
+check "the proposal's outcome" grep -q "Resolved: This proposal has passed" "$work/mail"
+on owner json 2 '.error.text | contains("No submitted order")' order appeal 000000000000 --text "A typo."
+on owner json 0 ".order == \"$order\"" order appeal "${order:0:12}" --text "The review names another GPU."
+appealed=$order
+
+# A new watcher whose clock is far ahead still reports the suspension.
+echo $(($(<"$work/clock") + 60 * 86400000)) >"$work/clock-ahead"
+on regulator daymark --clock-file "$work/clock-ahead" watch --once >"$work/ahead" 2>&1
+check "a wrong clock hides nothing" grep -q "Export review" "$work/ahead"
+check "the clock is named" grep -q "check this machine's clock" "$work/ahead"
+suspend "Nobody else signs this"
 
 echo inspection >"$work/evidence"
 on maker json 0 . chip deny hub/gpu0 --rule "It left its site." --evidence "$work/evidence"
+on owner json 0 .denial_proposed why hub/gpu0
+on owner json 0 '.denial_proposed == false' why node/gpu0
 jq '.cluster_max = 4' "$work/hub/terms.json" >"$work/terms.json" && mv "$work/terms.json" "$work/hub/terms.json"
 kill "$signer"
 jq '.cluster.most = 4' "$work/authority/rules.json" >"$work/rules.json"
@@ -94,6 +107,40 @@ on maker json 0 '.items[0].submitted' inbox sign "$(jq -r .proposal "$work/answe
 advance_clock 74h
 on owner json 1 '.complete and any(.events[]; .kind == "permission") and all(.events[]; .kind != "contact" and .kind != "log")' watch --once
 on owner json 0 '.party == "owner"' login --key "$work/new/owner.key"
+on owner json 0 '.signers | sort == ["maker", "regulator"]' order show "${appealed:0:12}"
+on owner json 0 '(.signers | index("owner")) and all(.life[]; .detail | contains("no known") | not)' order show "$handover"
+advance_clock 4d --step 2d
+on owner json 1 .complete watch --once --command "cat >>'$work/mail'"
+check "the expired proposal" grep -q "Resolved: This proposal has not passed" "$work/mail"
+check "the end of the time to answer" grep -q "The time for an answer has ended" "$work/mail"
+
+# The watcher's disk fills up. It says so, and catches up when there is space again.
+skipped=()
+mkdir "$work/maker/watch"
+if mount -t tmpfs -o size=4m,mode=700 daymark-test "$work/maker/watch" 2>/dev/null; then
+  run_on maker full.log watch --command "cat >>'$work/full-mail'"
+  watcher=$!
+  eventually "the maker's watcher starts" grep -q "It left its site" "$work/full-mail"
+  advance_clock 0s
+  cat /dev/zero >"$work/maker/watch/filler" 2>/dev/null
+  suspend "Full disk"
+  on regulator json 0 '.items[0].submitted' inbox sign "$order"
+  advance_clock 0s
+  check "the full disk is reported" grep -q "cannot save its state" "$work/full-mail"
+  for _ in {1..12}; do # Each write of a round gets its turn to fail.
+    truncate -s -4K "$work/maker/watch/filler"
+    advance_clock 0s
+  done
+  rm "$work/maker/watch/filler"
+  advance_clock 0s
+  same "mails about the order" 1 "$(grep -c 'is in the log.*Full disk' "$work/full-mail")"
+  check "the disk is fine again" grep -q "Resolved: .*cannot save its state" "$work/full-mail"
+  stop_watcher
+  on maker json 1 '.complete and all(.events[]; .kind != "log")' watch --once
+  umount "$work/maker/watch"
+else
+  skipped=("a full disk needs permission to mount a tmpfs")
+fi
 
 # An order that is logged just before the authority goes down is read from a mirror.
 suspend "Second review"
@@ -109,4 +156,4 @@ stop_watcher
 for site in 3 4; do succeeds on site$site dm down; done
 on owner json 3 '.complete == false' watch --once
 on owner json 3 .error log monitor --once --dir "$work/blind"
-finish
+finish "${skipped[@]}"

@@ -105,7 +105,7 @@ class WatchRun {
     const net::ClockFollower follower(session_.clock_file(), "monitor", stop.pacer());
     std::vector<std::string> logged;
     do {
-      DAYMARK_TRY(const watch::RoundResult result, watcher_->round());
+      const watch::RoundResult result = watcher_->round();
       metrics.set(watcher_->metrics());
       const std::vector<std::string> lines = failure_lines(result);
       for (const std::string& line : lines)
@@ -118,7 +118,7 @@ class WatchRun {
  private:
   [[nodiscard]] std::vector<std::string> failure_lines(const watch::RoundResult& result) const {
     std::vector<std::string> out;
-    for (const Outcome<void>* one : {&result.log, &result.authority})
+    for (const Outcome<void>* one : {&result.log, &result.authority, &result.storage})
       if (!*one) out.push_back(describe(one->error(), session_.language()));
     for (const Failure& failure : result.deliveries)
       out.push_back(describe(failure, session_.language()));
@@ -126,7 +126,7 @@ class WatchRun {
   }
 
   Outcome<Exit> check_once() {
-    DAYMARK_TRY(const watch::RoundResult result, watcher_->round());
+    const watch::RoundResult result = watcher_->round();
     const std::vector<std::string> failures = failure_lines(result);
     for (const std::string& line : failures)
       session_.log(line);

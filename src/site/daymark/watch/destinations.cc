@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/retry.h"
 #include "daymark/os/supervisor/errors.h"
@@ -93,16 +92,15 @@ Deliver webhook_destination(std::string url, net::HttpAccess access, std::string
 Deliver command_destination(std::string command, std::string directory, Millis timeout) {
   return [command = std::move(command), directory = std::move(directory),
           timeout](const Json& notification) -> Outcome<void> {
-    const std::string input = directory + "/command.input";
     const std::string log = directory + "/command.log";
-    DAYMARK_CHECK(write_text(input, notification_text(notification), FileMode::secret));
-    // The event's texts reach the shell only as data.
+    // The event's texts reach the shell only as data. They need no file, as the disk may be full.
     const supervisor::Command shell{
         {"/usr/bin/env", "DAYMARK_EVENT_KIND=" + field_of(notification, "kind"),
          "DAYMARK_EVENT_STATUS=" + field_of(notification, "status"),
          "DAYMARK_EVENT_SUMMARY=" + headline_of(notification),
-         "DAYMARK_EVENT_JSON=" + compact_json(notification), "/bin/sh", "-c",
-         R"(exec /bin/sh -c "$1" <"$2")", "sh", command, input},
+         "DAYMARK_EVENT_JSON=" + compact_json(notification),
+         "DAYMARK_INPUT=" + notification_text(notification), "/bin/sh", "-c",
+         R"(printf %s "$DAYMARK_INPUT" | /bin/sh -c "$1")", "sh", command},
         log};
     DAYMARK_TRY(const auto process, supervisor::start_process(shell));
     return wait_for_exit(*process, timeout, log);

@@ -8,6 +8,8 @@
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/authority/client/denial.h"
 #include "daymark/authority/client/inbox.h"
+#include "daymark/authority/client/order_lookup.h"
+#include "daymark/authority/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/monitor/errors.h"
@@ -51,9 +53,9 @@ Event order_event(const monitor::AlarmOrder& order, const std::string& targets) 
 
 Event proposal_event(const client::InboxItem& item, const order::Charter& charter, bool is_mine) {
   const std::string id = to_hex(item.id);
-  Event out{EventKind::proposal, id,
-            fmt::format("Proposed: {}. It needs {}.", item.summary, item.needed),
-            "For the details, run: daymark inbox show " + id};
+  Event out{
+      EventKind::proposal, id, fmt::format("Proposed: {}.", item.summary),
+      fmt::format("It needs {}. For the details, run: daymark inbox show {}", item.needed, id)};
   if (item.kind == order::OrderKind::amend && item.file) {
     const Result<order::Charter> next = order::parse_charter(item.file->content);
     if (next && next->silence.sunset != charter.silence.sunset) {
@@ -65,7 +67,7 @@ Event proposal_event(const client::InboxItem& item, const order::Charter& charte
   return out;
 }
 
-Event denial_event(const client::CaseView& one, const std::string& gpu) {
+Event denial_event(const client::CaseView& one, const std::string& gpu, UnixMillis now) {
   const std::string chip = to_hex(one.stored.chip.view());
   Event out{EventKind::denial,
             to_hex(one.id),
@@ -74,7 +76,14 @@ Event denial_event(const client::CaseView& one, const std::string& gpu) {
             "For the details, run: daymark chip deny " + chip,
             {},
             std::string(authority::name_of(one.stored.state))};
-  if (one.stored.state == authority::CaseState::notice && !one.answer) {
+  if (one.stored.state != authority::CaseState::notice) return out;
+  if (one.answer) {
+    out.state = "answered";
+    out.summary = "The owner has answered, so the parties can decide. " + out.summary;
+  } else if (now >= one.notice.answer_until) {
+    out.state = "unanswered";
+    out.summary = "The time for an answer has ended, so the parties can decide. " + out.summary;
+  } else {
     out.deadline = one.notice.answer_until;
     out.action =
         fmt::format("The owner may answer until {}. {}", to_rfc3339(out.deadline), out.action);
@@ -102,6 +111,22 @@ Event event_of(const monitor::Alarm& alarm,
     out.action = "Keep the watcher's directory as evidence, and tell the other parties.";
   }
   return out;
+}
+
+std::string later_start_text(const authority::AuthorityClient& server,
+                             const monitor::AlarmOrder& order) {
+  const Outcome<UnixMillis> stated = client::fetch_binding_time(server, order.hash);
+  if (!stated || *stated < order.binds_at + minutes(1)) return {};
+  return fmt::format(" (According to the authority, it takes effect at {}.)", to_rfc3339(*stated));
+}
+
+std::string proposal_outcome(const authority::AuthorityClient& server, const std::string& id) {
+  const auto hash = from_hex_fixed<sizeof(Digest)>(id);
+  if (!hash) return {};
+  const Outcome<UnixMillis> submitted = client::fetch_binding_time(server, *hash);
+  if (submitted) return "This proposal has passed.";
+  if (submitted.error().error.code != errc::authority_not_found) return {};
+  return "This proposal has not passed, because it expired or was declined or superseded.";
 }
 
 Event event_of(const authority::Expiry& expiry, UnixMillis now) {
@@ -170,13 +195,14 @@ Outcome<std::vector<Event>> inbox_events(const authority::AuthorityClient& serve
 }
 
 Outcome<std::vector<Event>> denial_events(const authority::AuthorityClient& server,
-                                          const order::Charter& charter) {
+                                          const order::Charter& charter, UnixMillis now) {
   DAYMARK_TRY(const std::vector<client::ListedCase> cases, client::list_cases(server));
   std::vector<Event> out;
   for (const client::ListedCase& listed : cases) {
     DAYMARK_TRY(const auto one, client::fetch_case(server, listed.chip, charter, listed.id));
     const std::string label = client::chip_label(server, listed.chip);
-    if (one) out.push_back(denial_event(*one, label.empty() ? to_hex(listed.chip.view()) : label));
+    if (one)
+      out.push_back(denial_event(*one, label.empty() ? to_hex(listed.chip.view()) : label, now));
   }
   return out;
 }

@@ -18,6 +18,15 @@ inline constexpr Millis failure_patience = minutes(10);
 [[nodiscard]] Event event_of(const monitor::Alarm& alarm,
                              const std::function<std::string(const ChipId&)>& name_of_gpu);
 
+/// A watcher that was not running can verify only the earliest time at which an order takes effect.
+/// Returns a sentence to append if the authority states a later one.
+[[nodiscard]] std::string later_start_text(const authority::AuthorityClient& server,
+                                           const monitor::AlarmOrder& order);
+
+/// Says whether a proposal that has left the inbox has passed. It is empty if that is unknown.
+[[nodiscard]] std::string proposal_outcome(const authority::AuthorityClient& server,
+                                           const std::string& id);
+
 [[nodiscard]] Event event_of(const authority::Expiry& expiry, UnixMillis now);
 
 /// The silent hosts, and the authority's other problems.
@@ -30,6 +39,7 @@ inline constexpr Millis failure_patience = minutes(10);
 
 /// Errors: those of client::list_cases and client::fetch_case.
 [[nodiscard]] Outcome<std::vector<Event>> denial_events(const authority::AuthorityClient& server,
-                                                        const order::Charter& charter);
+                                                        const order::Charter& charter,
+                                                        UnixMillis now);
 
 }  // namespace daymark::watch

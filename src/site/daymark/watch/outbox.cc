@@ -61,15 +61,17 @@ void enqueue(Json& state, const Json& notification) {
 
 /// A receiver may drop an alert that is resolved at once. So if it has not got the alert yet, it
 /// gets that as something that has happened.
-void resolve(Json& state, const Json& sent) {
+void resolve(Json& state, const Json& sent, const std::string& ending) {
+  Json ended = sent;
+  if (!ending.empty()) ended["summary"] = ending + " " + sent.value("summary", "");
   for (Json& queue : state["queues"]) {
     const auto waiting = std::find(queue.begin(), queue.end(), sent);
     if (waiting == queue.end()) {
-      queue.push_back(sent);
+      queue.push_back(ended);
       queue.back()["status"] = "resolved";
     } else {
       (*waiting)["lasts"] = false;
-      (*waiting)["action"] = "This has ended since.";
+      (*waiting)["action"] = ending.empty() ? "This has ended since." : ending;
     }
   }
 }
@@ -77,6 +79,8 @@ void resolve(Json& state, const Json& sent) {
 void note_condition(Json& state, const std::string& source, const Event& event, UnixMillis now) {
   Json& known = state["events"][id_of(event)];
   if (known.is_null()) known = {{"source", source}, {"since", now.value}};
+  // The clock may have been ahead when the condition was first seen.
+  known["since"] = std::min(known.value("since", now.value), now.value);
   const std::string revision = revision_of(event, now);
   const bool was_sent = known.contains("sent");
   if (was_sent && known["sent"]["revision"] == revision) return;
@@ -115,8 +119,8 @@ bool is_outbox_state(const Json& state) {
            event.value("until", Json(0)).is_number_integer() &&
            (!event.contains("sent") || is_notification(event["sent"]));
   };
-  return state.is_object() && state.value("created", Json()).is_number_integer() &&
-         has("queues", Json::value_t::object) && has("events", Json::value_t::object) &&
+  return state.is_object() && has("queues", Json::value_t::object) &&
+         has("events", Json::value_t::object) &&
          std::all_of(state["queues"].begin(), state["queues"].end(), is_queue) &&
          std::all_of(state["events"].begin(), state["events"].end(), is_event);
 }
@@ -130,25 +134,21 @@ Outcome<Json> read_outbox_state(const std::string& file) {
 
 }  // namespace
 
-Outcome<Outbox> Outbox::open(std::string file, std::span<const std::string> destinations,
-                             UnixMillis now) {
-  Json state{{"created", now.value}, {"events", Json::object()}, {"queues", Json::object()}};
+Outcome<Outbox> Outbox::open(std::string file, std::span<const std::string> destinations) {
+  Json state{{"events", Json::object()}, {"queues", Json::object()}};
   if (std::error_code none; std::filesystem::exists(file, none)) {
     DAYMARK_TRY(state, read_outbox_state(file));
   }
   Outbox out(std::move(file), state);
   for (const std::string& name : destinations)
     if (!state["queues"].contains(name)) state["queues"][name] = out.current();
-  DAYMARK_CHECK(out.commit(std::move(state)));
+  out.commit(std::move(state));
+  DAYMARK_CHECK(out.save());
   return out;
 }
 
-UnixMillis Outbox::created() const {
-  return {state_["created"].get<std::int64_t>()};
-}
-
 Outcome<void> Outbox::add(const Event& event, UnixMillis now) {
-  if (state_["events"].contains(id_of(event))) return {};
+  if (state_["events"].contains(id_of(event))) return save();
   Json next = state_;
   const Json notification = notification_of(event, "", false, now);
   next["events"][id_of(event)] = {{"source", ""},
@@ -156,21 +156,25 @@ Outcome<void> Outbox::add(const Event& event, UnixMillis now) {
                                   {"until", (std::max(now, event.deadline) + days(1)).value},
                                   {"sent", notification}};
   enqueue(next, notification);
-  return commit(std::move(next));
+  commit(std::move(next));
+  return save();
 }
 
-Outcome<void> Outbox::update(const std::string& source, std::span<const Event> conditions,
-                             UnixMillis now) {
+void Outbox::update(const std::string& source, std::span<const Event> conditions, UnixMillis now,
+                    const DescribeEnd& describe_end) {
   Json next = state_;
   std::set<std::string> found;
   for (const Event& event : conditions)
     if (found.insert(id_of(event)).second) note_condition(next, source, event, now);
   for (const auto& [id, known] : state_["events"].items()) {
     const bool has_ended = known["source"] == source && !found.contains(id);
-    if (has_ended && known.contains("sent")) resolve(next, known["sent"]);
+    if (has_ended && known.contains("sent")) {
+      const Json& sent = known["sent"];
+      resolve(next, sent, describe_end ? describe_end(sent.value("subject", "")) : "");
+    }
     if (has_ended || known.value("until", now.value) < now.value) next["events"].erase(id);
   }
-  return commit(std::move(next));
+  commit(std::move(next));
 }
 
 Outcome<void> Outbox::deliver(const std::string& destination, const Deliver& send) {
@@ -184,7 +188,7 @@ Outcome<void> Outbox::deliver(const std::string& destination, const Deliver& sen
     if (!sent) break;
   }
   queue.erase(queue.begin(), unsent);
-  DAYMARK_CHECK(commit(std::move(next)));
+  commit(std::move(next));
   return sent;
 }
 
@@ -200,12 +204,19 @@ std::vector<Json> Outbox::current() const {
   return out;
 }
 
-Outcome<void> Outbox::commit(Json next) {
-  if (next == state_) return {};
-  // The reasons of orders are confidential.
-  DAYMARK_CHECK(write_text(file_, next.dump(1, ' ', false, Json::error_handler_t::replace),
-                           FileMode::secret));
+void Outbox::commit(Json next) {
+  if (next == state_) return;
   state_ = std::move(next);
+  is_saved_ = false;
+  static_cast<void>(save());  // The next call of save reports a failure that persists.
+}
+
+Outcome<void> Outbox::save() {
+  if (is_saved_) return {};
+  // The reasons of orders are confidential.
+  DAYMARK_CHECK(write_text(file_, state_.dump(1, ' ', false, Json::error_handler_t::replace),
+                           FileMode::secret));
+  is_saved_ = true;
   return {};
 }
 

@@ -16,27 +16,31 @@ namespace daymark::watch {
 /// Sends one notification, whose fields docs/reference/formats.md describes.
 using Deliver = std::function<Outcome<void>(const nlohmann::json& notification)>;
 
-/// Each change is on disk when it returns, and its error is that of write_text. Not thread-safe.
+/// Returns a sentence about how the condition with this subject has ended, or an empty string.
+using DescribeEnd = std::function<std::string(const std::string& subject)>;
+
+/// Each change is written to disk at once. If that fails, the change is kept in memory and is still
+/// delivered, so that a full disk does not silence the watcher. Not thread-safe.
 class Outbox {
  public:
   /// A destination that is new gets the events that are current. One that is no longer named keeps
-  /// collecting notifications, in case it is named again. Errors: also errc::json_malformed.
+  /// collecting notifications, in case it is named again. Errors: errc::json_malformed, and those
+  /// of reading and writing the file.
   [[nodiscard]] static Outcome<Outbox> open(std::string file,
-                                            std::span<const std::string> destinations,
-                                            UnixMillis now);
+                                            std::span<const std::string> destinations);
 
-  /// When the file was created.
-  [[nodiscard]] UnixMillis created() const;
+  /// Writes any changes that are not on disk yet. Errors: those of write_text.
+  [[nodiscard]] Outcome<void> save();
 
   /// Reports something that has happened. It stays current until a day after its deadline, and is
-  /// not repeated meanwhile.
+  /// not repeated meanwhile. Errors: those of save, after which the caller must add it again.
   [[nodiscard]] Outcome<void> add(const Event& event, UnixMillis now);
 
   /// Replaces the conditions that `source` has found. New and changed ones are reported, and so are
   /// those whose deadline is now less than 30, 7 or 1 days away. Missing ones are reported as
   /// resolved.
-  [[nodiscard]] Outcome<void> update(const std::string& source, std::span<const Event> conditions,
-                                     UnixMillis now);
+  void update(const std::string& source, std::span<const Event> conditions, UnixMillis now,
+              const DescribeEnd& describe_end = {});
 
   /// Sends the destination's notifications in order, up to the first error, which it returns.
   [[nodiscard]] Outcome<void> deliver(const std::string& destination, const Deliver& send);
@@ -50,10 +54,11 @@ class Outbox {
   Outbox(std::string file, nlohmann::json state)
       : file_(std::move(file)), state_(std::move(state)) {}
 
-  [[nodiscard]] Outcome<void> commit(nlohmann::json next);
+  void commit(nlohmann::json next);
 
   std::string file_;
   nlohmann::json state_;
+  bool is_saved_ = true;
 };
 
 }  // namespace daymark::watch

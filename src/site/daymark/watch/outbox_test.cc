@@ -1,5 +1,6 @@
 #include "daymark/watch/outbox.h"
 
+#include <filesystem>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -16,7 +17,7 @@ using Lines = std::vector<std::string>;
 
 struct WatchOutbox : ::testing::Test {
   [[nodiscard]] Outbox reopened(const Lines& destinations = {"mail"}) const {
-    return Outbox::open(file, destinations, now).value();
+    return Outbox::open(file, destinations).value();
   }
 
   [[nodiscard]] Lines delivered(const std::string& destination = "mail") const {
@@ -29,7 +30,7 @@ struct WatchOutbox : ::testing::Test {
   }
 
   void find(const std::vector<Event>& conditions) const {
-    ASSERT_TRUE(reopened().update("source", conditions, now));
+    reopened().update("source", conditions, now);
   }
 
   TemporaryDirectory directory = TemporaryDirectory::make().value();
@@ -42,7 +43,7 @@ TEST_F(WatchOutbox, AConditionIsReportedOnceAndThenResolved) {
   find({host});
   find({host});
   EXPECT_EQ(delivered(), Lines{"firing node1"});
-  ASSERT_TRUE(reopened().update("another", {}, now));
+  reopened().update("another", {}, now);
   EXPECT_EQ(delivered(), Lines{});
   find({});
   EXPECT_EQ(delivered(), Lines{"resolved node1"});
@@ -68,6 +69,32 @@ TEST_F(WatchOutbox, AShortFailureIsNotReported) {
   EXPECT_EQ(delivered(), Lines{"firing node1"});
 }
 
+TEST_F(WatchOutbox, AClockThatWasAheadDoesNotPostponeAFailure) {
+  host.delay = minutes(10);
+  for (const Millis step : {days(400), -days(400), minutes(10)}) {
+    now = now + step;
+    find({host});
+  }
+  EXPECT_EQ(delivered(), Lines{"firing node1"});
+}
+
+TEST_F(WatchOutbox, AnEventThatCannotBeSavedIsDeliveredOnceAndSavedLater) {
+  Outbox outbox = reopened();
+  std::filesystem::remove_all(directory.path());
+  int sent = 0;
+  for (int round = 0; round < 2; ++round) {
+    EXPECT_FALSE(outbox.add(host, now));
+    EXPECT_TRUE(outbox.deliver("mail", [&](const nlohmann::json&) {
+      ++sent;
+      return Outcome<void>{};
+    }));
+  }
+  EXPECT_EQ(sent, 1);
+  ASSERT_TRUE(make_folder(directory.path()));
+  EXPECT_TRUE(outbox.save());
+  EXPECT_EQ(reopened().current().size(), 1U);
+}
+
 TEST_F(WatchOutbox, ADeadlineIsRepeatedAsItComesNear) {
   host.deadline = now + days(90);
   std::vector<int> reminded;
@@ -82,7 +109,7 @@ TEST_F(WatchOutbox, ARunWithoutADestinationLosesNothingForIt) {
   EXPECT_EQ(delivered(), Lines{});
   ASSERT_TRUE(reopened({}).add(host, now));
   now = now + days(2);
-  ASSERT_TRUE(reopened({}).update("source", {}, now));
+  reopened({}).update("source", {}, now);
   EXPECT_EQ(delivered("new"), Lines{});
   EXPECT_EQ(delivered(), Lines{"firing node1"});
 }
@@ -105,10 +132,10 @@ TEST_F(WatchOutbox, EveryEventArrivesDespiteFailuresAndRestarts) {
 }
 
 TEST_F(WatchOutbox, ADamagedFileIsRefusedAndKept) {
-  for (const char* const text : {"", "[]", R"({"created": 1, "events": {"a": 1}, "queues": {}})",
-                                 R"({"created": 1, "events": {}, "queues": {"mail": [{}]}})"}) {
+  for (const char* const text : {"", "[]", R"({"events": {"a": 1}, "queues": {}})",
+                                 R"({"events": {}, "queues": {"mail": [{}]}})"}) {
     ASSERT_TRUE(write_text(file, text));
-    EXPECT_EQ(Outbox::open(file, {}, now).error().subject, file);
+    EXPECT_EQ(Outbox::open(file, {}).error().subject, file);
     EXPECT_EQ(read_text(file).value(), text);
   }
 }

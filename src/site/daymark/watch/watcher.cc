@@ -60,7 +60,7 @@ Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clo
   names.reserve(options.destinations.size());
   for (const auto& [name, send] : options.destinations)
     names.push_back(name);
-  DAYMARK_TRY(Outbox outbox, Outbox::open(options.directory + "/outbox.json", names, clock.now()));
+  DAYMARK_TRY(Outbox outbox, Outbox::open(options.directory + "/outbox.json", names));
   monitor::WatcherOptions logs = options.logs;
   logs.directory = options.directory + "/monitor";
   monitor::MonitorOptions main = options.main_log;
@@ -75,22 +75,27 @@ Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clo
 }
 
 Outcome<void> Watcher::note_alarm(const monitor::Alarm& alarm) {
-  const Event event = event_of(alarm, [&](const ChipId& chip) {
+  Event event = event_of(alarm, [&](const ChipId& chip) {
     const std::string label = server_ ? client::chip_label(*server_, chip) : "";
     return label.empty() ? "GPU " + to_hex(chip.view()) : label;
   });
-  const bool is_history =
-      event.deadline.value != 0 && event.deadline + history_reported < outbox_.created();
+  // The witnesses' time counts, because a clock that is ahead would hide a current order.
+  const UnixMillis now =
+      std::min(clock_.now(), logs_ ? logs_->main().witnessed_at() : UnixMillis{});
+  if (is_reading_history_ && event.deadline.value != 0 && event.deadline + history_reported < now)
+    return {};
   const auto is_appealed = [&](const nlohmann::json& one) {
     return alarm.detail.contains(one.value("subject", ""));
   };
   if (event.kind == EventKind::appeal && is_reading_history_ &&
       std::ranges::none_of(outbox_.current(), is_appealed))
     return {};
-  return is_history ? Outcome<void>{} : outbox_.add(event, clock_.now());
+  if (server_ && alarm.order && event.deadline.value != 0)
+    event.summary += later_start_text(*server_, *alarm.order);
+  return outbox_.add(event, clock_.now());
 }
 
-Outcome<RoundResult> Watcher::round() {
+RoundResult Watcher::round() {
   RoundResult out;
   server_.reset();
   const Outcome<authority::AuthorityClient> server = options_.connect();
@@ -104,17 +109,18 @@ Outcome<RoundResult> Watcher::round() {
   if (is_mirrored) out.log = {};
   // The main log's alarms were noted as they arose. Those of further logs were not.
   for (const monitor::Alarm& alarm : logs_->take_alarms())
-    DAYMARK_CHECK(note_alarm(alarm));
+    static_cast<void>(note_alarm(alarm));  // A failure to save is reported below.
   if (out.log) log_verified_at_ = clock_.now();
   std::vector<Event> denied;
   out.authority = server ? ask_authority(denied) : std::unexpected(server.error());
   if (out.authority) {
     authority_reached_at_ = clock_.now();
-    DAYMARK_CHECK(outbox_.update("permission", denied, clock_.now()));
+    outbox_.update("permission", denied, clock_.now());
   }
-  DAYMARK_CHECK(note_expiries());
-  DAYMARK_CHECK(note_contact(out));
-  DAYMARK_CHECK(deliver(out));
+  note_expiries();
+  out.storage = outbox_.save();
+  note_contact(out);
+  deliver(out);
   return out;
 }
 
@@ -132,14 +138,15 @@ Outcome<void> Watcher::ask_authority(std::vector<Event>& denied) {
         {EventKind::permission, "authority",
          "The authority refuses this watcher's key or credential, so it sees only the log. " +
              authority::error_sentence(response.body),
-         "Run `daymark login` with a key of the charter in force, and restart the watcher."});
+         "If this machine's clock is right, run `daymark login` with a key of the charter in "
+         "force, and restart the watcher."});
     return {};
   }
   const UnixMillis certificate_end = response.certificate_end;
   DAYMARK_TRY(const std::string body, authority::checked_body(std::move(response), server_->url()));
   DAYMARK_TRY(report_, authority::parse_problems(body));
   authority::note_certificate(*report_, certificate_end);
-  DAYMARK_CHECK(outbox_.update("problems", events_of(*report_), clock_.now()));
+  outbox_.update("problems", events_of(*report_), clock_.now());
   return ask_as_party(server_->keeping_connection(), charter);
 }
 
@@ -147,13 +154,17 @@ Outcome<void> Watcher::ask_authority(std::vector<Event>& denied) {
 Outcome<void> Watcher::ask_as_party(const authority::AuthorityClient& server,
                                     const order::Charter& charter) {
   const UnixMillis now = clock_.now();
-  const auto update = [&](const char* source,
-                          const Outcome<std::vector<Event>>& found) -> Outcome<void> {
-    return found ? outbox_.update(source, *found, now) : std::unexpected(found.error());
+  const auto update = [&](const char* source, const Outcome<std::vector<Event>>& found,
+                          const DescribeEnd& describe_end) -> Outcome<void> {
+    if (!found) return std::unexpected(found.error());
+    outbox_.update(source, *found, now, describe_end);
+    return {};
   };
   const std::array results{
-      update("inbox", inbox_events(server, {charter, options_.keys, now, random_, {}})),
-      update("denials", denial_events(server, charter)),
+      update("inbox", inbox_events(server, {charter, options_.keys, now, random_, {}}),
+             std::bind_front(proposal_outcome, std::cref(server))),
+      update("denials", denial_events(server, charter, now),
+             [](const std::string&) { return "This case is closed."; }),
       logs_->main().is_up_to_date()
           ? compare_licence_terms(server, logs_->main().fleet()->newest_batch(),
                                   options_.directory + "/terms",
@@ -165,8 +176,8 @@ Outcome<void> Watcher::ask_as_party(const authority::AuthorityClient& server,
 }
 
 /// The charter's end comes from the verified log, so the authority cannot hide it.
-Outcome<void> Watcher::note_expiries() {
-  if (logs_->head().size.value == 0 && !logs_->main().is_up_to_date()) return {};
+void Watcher::note_expiries() {
+  if (logs_->head().size.value == 0 && !logs_->main().is_up_to_date()) return;
   authority::ProblemReport report = report_.value_or(authority::ProblemReport{});
   report.charter_end.reset();
   report.tracks_backups = report.tracks_backups && options_.is_operator;
@@ -178,11 +189,11 @@ Outcome<void> Watcher::note_expiries() {
     if (one.is_due(now))
       (one.kind == authority::ExpiryKind::charter ? charter : others).push_back(event_of(one, now));
   }
-  DAYMARK_CHECK(outbox_.update("charter", charter, now));
-  return report_ ? outbox_.update("expiries", others, now) : Outcome<void>{};
+  outbox_.update("charter", charter, now);
+  if (report_) outbox_.update("expiries", others, now);
 }
 
-Outcome<void> Watcher::note_contact(const RoundResult& result) {
+void Watcher::note_contact(const RoundResult& result) {
   std::vector<Event> lost;
   const auto add = [&](const char* subject, const char* text, const Failure& why) {
     lost.push_back({EventKind::contact,
@@ -202,11 +213,17 @@ Outcome<void> Watcher::note_contact(const RoundResult& result) {
         "The watcher cannot ask the authority, so it may miss a proposal or a denial. ",
         result.authority.error());
   }
-  return outbox_.update("contact", lost, clock_.now());
+  if (!result.storage) {
+    lost.push_back({EventKind::problem, "watcher_storage",
+                    "The watcher cannot save its state, so it may miss a restriction. " +
+                        describe(result.storage.error()),
+                    "Check the free space and the permissions of " + options_.directory + "."});
+  }
+  outbox_.update("contact", lost, clock_.now());
 }
 
 /// Also writes the file from which `daymark doctor` learns of failures.
-Outcome<void> Watcher::deliver(RoundResult& result) {
+void Watcher::deliver(RoundResult& result) {
   std::string failures;
   for (const auto& [name, send] : options_.destinations) {
     Outcome<void> sent = outbox_.deliver(name, send);
@@ -216,7 +233,9 @@ Outcome<void> Watcher::deliver(RoundResult& result) {
     failures += sanitise(describe(sent.error())) + "\n";
   }
   const std::string file = options_.directory + "/failures";
-  return read_text(file).value_or("") == failures ? Outcome<void>{} : write_text(file, failures);
+  if (result.storage) result.storage = outbox_.save();
+  if (result.storage && read_text(file).value_or("") != failures)
+    result.storage = write_text(file, failures);
 }
 
 std::string Watcher::metrics() const {

@@ -35,6 +35,7 @@ struct WatchOptions {
 struct RoundResult {
   Outcome<void> log;  ///< Success means that the whole log was read and verified.
   Outcome<void> authority;
+  Outcome<void> storage;
   std::vector<Failure> deliveries;  ///< One for each destination that failed.
 };
 
@@ -53,8 +54,7 @@ class Watcher {
         clock_(clock),
         random_(random) {}
 
-  /// Errors: only those of saving its state.
-  [[nodiscard]] Outcome<RoundResult> round();
+  [[nodiscard]] RoundResult round();
 
   [[nodiscard]] const Outbox& outbox() const { return outbox_; }
 
@@ -68,9 +68,9 @@ class Watcher {
   [[nodiscard]] Outcome<void> ask_authority(std::vector<Event>& denied);
   [[nodiscard]] Outcome<void> ask_as_party(const authority::AuthorityClient& server,
                                            const order::Charter& charter);
-  [[nodiscard]] Outcome<void> note_expiries();
-  [[nodiscard]] Outcome<void> note_contact(const RoundResult& result);
-  [[nodiscard]] Outcome<void> deliver(RoundResult& result);
+  void note_expiries();
+  void note_contact(const RoundResult& result);
+  void deliver(RoundResult& result);
 
   WatchOptions options_;
   tlog::FolderLock lock_;
