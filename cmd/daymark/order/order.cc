@@ -15,6 +15,7 @@
 #include "order/leaf_printer.h"
 #include "order/order_files.h"
 #include "order/propose.h"
+#include "order/submitted.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/batch_review.h"
@@ -25,7 +26,6 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
-#include "daymark/order/appeal.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/errors.h"
@@ -292,80 +292,11 @@ Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access, boo
   return Exit::success;
 }
 
-/// A whole hash needs no authority, so that an appeal can be signed offline.
-Outcome<Digest> order_hash_of(const std::string& text, const AuthorityAccess& access) {
-  if (text.size() == 64 || !client::is_hash_prefix(text)) return hex_argument<32>("ORDER", text);
-  DAYMARK_TRY(const authority::AuthorityClient server, client_of(access));
-  return client::find_order(server, text);
-}
-
-/// The history of a submitted order, one line per event.
-std::string timeline_text(const nlohmann::json& order) {
-  std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
-  if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
-  for (const auto& event : order.value("life", nlohmann::json::array())) {
-    const bool dated = event.contains("at") && event["at"].is_string();
-    const std::string detail = event.value("detail", "");
-    out += fmt::format("{:20}  {:{}}{}\n", dated ? event["at"].get<std::string>() : "",
-                       event.value("event", ""), detail.empty() ? 0 : 11, detail);
-  }
-  return out;
-}
-
-Outcome<Exit> show_timeline(const SignOptions& options, const Session& session) {
-  DAYMARK_TRY(const Digest hash, order_hash_of(options.file, options.authority));
-  const std::string path = "/orders/" + to_hex(hash);
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  DAYMARK_TRY(const std::string body, client.get(path));
-  DAYMARK_TRY(const nlohmann::json order, about(internal::parse_json(body), client.url() + path));
-  session.print_text(body, order.is_object() ? timeline_text(order) : body);
-  return Exit::success;
-}
-
-struct AppealOptions {
-  std::string order;
-  AuthorityAccess authority;
-  std::string key;
-  std::string text;
-  std::string charter;
-  std::string out;
-};
-
-Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
-  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  Signers signers;
-  const std::string key_name = options.key.empty() ? saved_key() : options.key;
-  if (key_name.empty()) {
-    return refuse(errc::usage_wrong, "--key",
-                  "Specify the owner's key, or run `daymark login` with it.");
-  }
-  DAYMARK_TRY(const auto key, signers.open(key_name));
-  order::AppealSource source{charter.fleet, {}, session.clock()->now(), options.text};
-  DAYMARK_TRY(source.order, order_hash_of(options.order, options.authority));
-  DAYMARK_TRY(const std::vector<Byte> entry, order::make_appeal(source, *key));
-  DAYMARK_CHECK(about(order::read_appeal_entry(entry), "--text"));
-  if (!charter.party_of(crypto::key_id(key->public_key())))
-    return std::unexpected(unknown_key(key_name, charter, session.language()));
-  if (!options.out.empty()) {
-    DAYMARK_CHECK(about(order::verify_appeal(entry, charter), "--key"));
-    DAYMARK_CHECK(write_file(options.out, entry));
-    session.print({{"file", options.out}}, options.out + ": signed, but not submitted yet");
-    return Exit::success;
-  }
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  DAYMARK_TRY(const std::string answer, client.submit_appeal(entry));
-  DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
-  session.print_text(
-      answer, fmt::format("appeal {}: unless the suspension is confirmed, it ends no later than {}",
-                          said.value("hash", ""), said.value("term", "")));
-  return Exit::success;
-}
-
 Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
   std::error_code none;
   const bool is_file = options.file.size() != 64 && std::filesystem::exists(options.file, none);
-  if (client::is_hash_prefix(options.file) && !is_file) return show_timeline(options, session);
+  if (client::is_hash_prefix(options.file) && !is_file)
+    return show_timeline(options.file, options.authority, session);
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
   DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
@@ -516,28 +447,6 @@ void add_charter_source(CLI::App& command, SignOptions& options) {
   });
 }
 
-void add_appeal(CLI::App& family, Session& session) {
-  auto options = std::make_shared<AppealOptions>();
-  CLI::App* command = family.add_subcommand(
-      "appeal", "Appeal against a suspension with a public statement from the owner");
-  command->add_option("order", options->order, "Hash of the suspension order, or its first digits")
-      ->required();
-  add_authority_options(*command, options->authority);
-  command->add_option(
-      "--key", options->key,
-      std::string("The owner's signing key (default: that of `daymark login`): ") + signer_help);
-  command->add_option("--text", options->text, "Text of the appeal, which is public")->required();
-  command->add_option("--charter", options->charter,
-                      "Charter file (default: fetch the charter from the authority)");
-  command->add_option("--out", options->out,
-                      "Write the appeal to this file instead of submitting it. You can submit the "
-                      "file in the console");
-  command->footer(
-      "Example: daymark order appeal 4f… --authority URL --key owner.key --text 'the finding names "
-      "another GPU'");
-  session.on_run(*command, [options, &session] { return appeal(*options, session); });
-}
-
 }  // namespace
 
 void add_order(CLI::App& app, Session& session) {
@@ -548,7 +457,7 @@ void add_order(CLI::App& app, Session& session) {
   add_order_propose(*family, session);
   add_order_apply(*family, session);
   add_leaves(*family, session);
-  add_appeal(*family, session);
+  add_order_appeal(*family, session);
 
   auto signing = std::make_shared<SignOptions>();
   CLI::App* sign_command = family->add_subcommand("sign", "Add signatures to an order file");

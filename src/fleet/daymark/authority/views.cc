@@ -13,6 +13,7 @@
 #include "daymark/base/time.h"
 #include "daymark/governor/documents.h"
 #include "daymark/order/appeal.h"
+#include "daymark/order/charter_revision.h"
 #include "daymark/order/finding.h"
 #include "daymark/order/leaf.h"
 #include "daymark/order/named.h"
@@ -72,6 +73,15 @@ order::Charter charter_named_by(const order::Order& order, const order::Charter&
   if (chain == nullptr || order.charter == in_force.hash) return in_force;
   const DatedCharter* const named = chain->find(order.charter);
   return named == nullptr ? in_force : order::parse_charter(named->encoded).value_or(in_force);
+}
+
+OrderedJson amendment_changes(const order::Charter& before, ByteView content) {
+  OrderedJson out = OrderedJson::array();
+  const Result<order::Charter> after = order::parse_charter(content);
+  if (!after) return out;
+  for (const order::CharterDifference& one : order::differences(before, *after))
+    out.push_back({{"member", one.member}, {"before", one.before}, {"after", one.after}});
+  return out;
 }
 
 Outcome<OrderedJson> order_json(const StoredOrder& stored, const order::Charter& charter,
@@ -205,6 +215,8 @@ Outcome<std::string> order_view(const OrderFacts& facts, const order::Charter& c
   for (const StoredAppeal& appeal : facts.appeals)
     out["appeals"].push_back(appeal_json(appeal, charter));
   order::Charter named = charter_named_by(parsed, charter, chain);
+  if (parsed.kind == order::OrderKind::amend && named.hash == parsed.charter)
+    out["changes"] = amendment_changes(named, file.content);
   named.bounds = charter.bounds;  // The order must end with the term that its appeals show.
   LifeFacts life{.order = &parsed,
                  .charter = &named,

@@ -7,7 +7,6 @@
 #include "daymark/base/errors.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/retry.h"
-#include "daymark/os/supervisor/errors.h"
 #include "daymark/os/supervisor/process.h"
 
 namespace daymark::watch {
@@ -37,13 +36,15 @@ Outcome<void> wait_for_exit(supervisor::Process& process, Millis timeout, const 
     const std::optional<int> status = process.ended();
     if (status == 0) return {};
     if (status) {
-      return refuse(errc::supervisor_not_started, "command",
-                    fmt::format("it exited with status {}; see {}", *status, log));
+      return refuse(
+          errc::usage_wrong, "--command",
+          fmt::format("The notification command exited with status {}. Its output is in {}.",
+                      *status, log));
     }
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
-  return refuse(errc::supervisor_not_started, "command",
-                "it did not exit within " + to_words(timeout));
+  return refuse(errc::usage_wrong, "--command",
+                "The notification command did not exit within " + to_words(timeout) + ".");
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "daymark/watch/fleet_events.h"
 
 #include <algorithm>
+#include <iterator>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -14,23 +15,27 @@
 #include "daymark/base/time.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/order/charter_arithmetic.h"
+#include "daymark/order/charter_revision.h"
+#include "daymark/order/named.h"
 
 namespace daymark::watch {
 
 namespace {
 
-std::string gpus_text(std::span<const ChipId> chips,
-                      const std::function<std::string(const ChipId&)>& name_of_gpu) {
-  constexpr std::size_t named_max = 8;
-  std::vector<std::string> names;
-  for (const ChipId& chip : chips.first(std::min(chips.size(), named_max)))
-    names.push_back(name_of_gpu(chip));
-  if (chips.size() > named_max)
-    names.push_back(fmt::format("and {} more", chips.size() - named_max));
-  return fmt::to_string(fmt::join(names, ", "));
+/// A watcher that was not running can verify only the earliest time at which an order takes effect.
+std::string start_text(const monitor::AlarmOrder& order, const authority::AuthorityClient* server) {
+  if (order.binds_at.value == 0) return {};
+  std::string out =
+      fmt::format(" It takes effect at {} at the earliest.", to_rfc3339(order.binds_at));
+  if (server == nullptr) return out;
+  const auto stated = client::fetch_submitted_order(*server, order.hash);
+  if (stated && stated->binds_at >= order.binds_at + minutes(1))
+    out += fmt::format(" The authority states {}.", to_rfc3339(stated->binds_at));
+  return out;
 }
 
-Event order_event(const monitor::AlarmOrder& order, const std::string& targets) {
+Event order_event(const monitor::AlarmOrder& order, const std::string& targets,
+                  const authority::AuthorityClient* server) {
   const std::string hash = to_hex(order.hash);
   Event out{EventKind::order, hash,
             fmt::format("A {} order for {} is in the log.", order::name_of(order.kind), targets),
@@ -41,41 +46,78 @@ Event order_event(const monitor::AlarmOrder& order, const std::string& targets) 
     out.kind = EventKind::amendment;
     out.summary = "An amendment of the charter is in the log.";
   }
-  if (order.binds_at.value != 0) {
-    out.summary +=
-        fmt::format(" It takes effect at {} at the earliest.", to_rfc3339(order.binds_at));
-  }
+  out.summary += start_text(order, server);
   if (!order.reason.empty()) out.summary += " Reason: " + order.reason;
   if (order.kind == order::OrderKind::suspend)
     out.action += ". The owner can appeal with: daymark order appeal " + hash + " --text TEXT";
   return out;
 }
 
-Event proposal_event(const client::InboxItem& item, const order::Charter& charter, bool is_mine) {
+/// The alarm's detail is "order HASH: TEXT".
+Event appeal_event(const monitor::Alarm& alarm, const authority::AuthorityClient* server) {
+  const std::string order = alarm.detail.substr(alarm.detail.find(' ') + 1, 2 * sizeof(Digest));
+  Event out{EventKind::appeal, order,
+            fmt::format("{} It concerns {}", sentence(alarm.code), alarm.detail),
+            "For the details, run: daymark order show " + order};
+  const auto hash = from_hex_fixed<sizeof(Digest)>(order);
+  if (server == nullptr || !hash) return out;
+  const auto stated = client::fetch_submitted_order(*server, *hash);
+  if (!stated || stated->appeal.empty()) return out;
+  out.deadline = stated->appeal_end;
+  out.action = fmt::format(
+      "The suspension of {} ends by {}, unless the parties confirm it with: daymark order draft "
+      "suspend --propose --reason TEXT --confirms {}",
+      client::targets_text(server, stated->chips), to_rfc3339(out.deadline), stated->appeal);
+  for (const ChipId& chip : stated->chips)
+    out.action += " --chip " + to_hex(chip.view());
+  return out;
+}
+
+std::string amendment_text(ByteView content, const order::Charter& charter) {
+  const Result<order::Charter> next = order::parse_charter(content);
+  if (!next) return {};
+  std::vector<std::string> members;
+  for (const order::CharterDifference& one : order::differences(charter, *next))
+    members.push_back(one.member);
+  std::string out = fmt::format(" It changes: {}.", fmt::join(members, ", "));
+  if (next->silence.sunset != charter.silence.sunset)
+    out += fmt::format(" It moves the charter's end to {}.", to_rfc3339(next->silence.sunset));
+  return out;
+}
+
+Event proposal_event(const client::InboxItem& item, const order::OrderFile& file,
+                     const order::Charter& charter, bool is_mine,
+                     const authority::AuthorityClient& server) {
   const std::string id = to_hex(item.id);
-  Event out{
-      EventKind::proposal, id, fmt::format("Proposed: {}.", item.summary),
-      fmt::format("It needs {}. For the details, run: daymark inbox show {}", item.needed, id)};
-  if (item.kind == order::OrderKind::amend && item.file) {
-    const Result<order::Charter> next = order::parse_charter(item.file->content);
-    if (next && next->silence.sunset != charter.silence.sunset) {
-      out.summary +=
-          fmt::format(" It moves the charter's end to {}.", to_rfc3339(next->silence.sunset));
-    }
-  }
+  Event out{EventKind::proposal, id, fmt::format("Proposed: {}.", item.summary)};
+  if (item.kind == order::OrderKind::amend) out.summary += amendment_text(file.content, charter);
+  std::vector<ChipId> chips;
+  if (const auto targets = order::named_targets(item.kind, file.content))
+    std::ranges::transform(*targets, std::back_inserter(chips), &order::Target::chip);
+  if (!chips.empty())
+    out.summary += fmt::format(" It concerns {}.", client::targets_text(&server, chips));
+  if (const auto order = order::parse_order(file.payload)) out.deadline = order->expires;
+  out.action = fmt::format("It needs {} before {}. For the details, run: daymark inbox show {}",
+                           item.needed, to_rfc3339(out.deadline), id);
   if (is_mine) out.action += ". To sign it, run: daymark inbox sign " + id;
   return out;
 }
 
-Event denial_event(const client::CaseView& one, const std::string& gpu, UnixMillis now) {
+Event denial_event(const client::CaseView& one, const authority::ChipEntry& gpu, UnixMillis now) {
   const std::string chip = to_hex(one.stored.chip.view());
   Event out{EventKind::denial,
             to_hex(one.id),
-            fmt::format("A case for denying GPU {} its licence: {}. Rule: {}", gpu,
+            fmt::format("GPU {}: {}. Rule: {}", gpu.label().empty() ? chip : gpu.label(),
                         client::case_state_text(one.stored.state), one.notice.rule),
             "For the details, run: daymark chip deny " + chip,
             {},
             std::string(authority::name_of(one.stored.state))};
+  const auto& period = gpu.details.denial_period;
+  if (period && one.stored.state == authority::CaseState::denied) {
+    out.deadline = period->from;
+    out.action = fmt::format("The denial stops the GPU from {} until {}. {}",
+                             to_rfc3339(period->from), to_rfc3339(period->until), out.action);
+  }
   if (one.stored.state != authority::CaseState::notice) return out;
   if (one.answer) {
     out.state = "answered";
@@ -93,37 +135,24 @@ Event denial_event(const client::CaseView& one, const std::string& gpu, UnixMill
 
 }  // namespace
 
-Event event_of(const monitor::Alarm& alarm,
-               const std::function<std::string(const ChipId&)>& name_of_gpu) {
-  if (alarm.order && alarm.code == errc::monitor_names_fleet)
-    return order_event(*alarm.order, "the whole fleet");
-  if (alarm.order && alarm.code == errc::monitor_names_chip)
-    return order_event(*alarm.order, gpus_text(alarm.order->chips, name_of_gpu));
+Event event_of(const monitor::Alarm& alarm, const authority::AuthorityClient* server) {
+  if (alarm.order &&
+      (alarm.code == errc::monitor_names_fleet || alarm.code == errc::monitor_names_chip))
+    return order_event(*alarm.order, client::targets_text(server, alarm.order->chips), server);
   if (alarm.order && alarm.code == errc::monitor_sealed)
-    return order_event(*alarm.order, alarm.detail + ", whose names are encrypted,");
+    return order_event(*alarm.order, alarm.detail + ", whose names are encrypted,", server);
+  if (alarm.code == errc::monitor_appeal) return appeal_event(alarm, server);
   Event out{EventKind::log, fmt::format("{} {}", entry_of(alarm.code).name, alarm.subject),
-            describe(Failure(alarm.code, alarm.subject, alarm.detail))};
+            describe(Failure(alarm.code, alarm.subject, alarm.detail)),
+            "Keep the watcher's directory as evidence, and tell the other parties."};
   if (alarm.cause) out.summary += " " + std::string(sentence(*alarm.cause));
-  if (alarm.code == errc::monitor_appeal) {
-    out.kind = EventKind::appeal;
-    out.summary = fmt::format("{} It concerns {}", sentence(alarm.code), alarm.detail);
-  } else {
-    out.action = "Keep the watcher's directory as evidence, and tell the other parties.";
-  }
   return out;
-}
-
-std::string later_start_text(const authority::AuthorityClient& server,
-                             const monitor::AlarmOrder& order) {
-  const Outcome<UnixMillis> stated = client::fetch_binding_time(server, order.hash);
-  if (!stated || *stated < order.binds_at + minutes(1)) return {};
-  return fmt::format(" (According to the authority, it takes effect at {}.)", to_rfc3339(*stated));
 }
 
 std::string proposal_outcome(const authority::AuthorityClient& server, const std::string& id) {
   const auto hash = from_hex_fixed<sizeof(Digest)>(id);
   if (!hash) return {};
-  const Outcome<UnixMillis> submitted = client::fetch_binding_time(server, *hash);
+  const auto submitted = client::fetch_submitted_order(server, *hash);
   if (submitted) return "This proposal has passed.";
   if (submitted.error().error.code != errc::authority_not_found) return {};
   return "This proposal has not passed, because it expired or was declined or superseded.";
@@ -178,8 +207,8 @@ Outcome<std::vector<Event>> inbox_events(const authority::AuthorityClient& serve
     if (item.state != client::InboxState::open) continue;
     const bool is_mine = (item.waits_for & own) != 0;
     if (item.type == client::InboxType::admission && (is_mine || own == 0)) ++gpus;
-    if (item.type != client::InboxType::order) continue;
-    out.push_back(proposal_event(item, signing.charter, is_mine));
+    if (item.type != client::InboxType::order || !item.file) continue;
+    out.push_back(proposal_event(item, *item.file, signing.charter, is_mine, server));
     out.back().delay = delay;
   }
   if (gpus != 0) {
@@ -200,9 +229,8 @@ Outcome<std::vector<Event>> denial_events(const authority::AuthorityClient& serv
   std::vector<Event> out;
   for (const client::ListedCase& listed : cases) {
     DAYMARK_TRY(const auto one, client::fetch_case(server, listed.chip, charter, listed.id));
-    const std::string label = client::chip_label(server, listed.chip);
-    if (one)
-      out.push_back(denial_event(*one, label.empty() ? to_hex(listed.chip.view()) : label, now));
+    const auto gpu = client::find_chip(server, to_hex(listed.chip.view()));
+    if (one) out.push_back(denial_event(*one, gpu.value_or(authority::ChipEntry{}), now));
   }
   return out;
 }

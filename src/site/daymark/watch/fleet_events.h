@@ -14,14 +14,8 @@ namespace daymark::watch {
 /// A failure that ends within this time is not reported.
 inline constexpr Millis failure_patience = minutes(10);
 
-/// `name_of_gpu` returns a GPU's name for people.
-[[nodiscard]] Event event_of(const monitor::Alarm& alarm,
-                             const std::function<std::string(const ChipId&)>& name_of_gpu);
-
-/// A watcher that was not running can verify only the earliest time at which an order takes effect.
-/// Returns a sentence to append if the authority states a later one.
-[[nodiscard]] std::string later_start_text(const authority::AuthorityClient& server,
-                                           const monitor::AlarmOrder& order);
+/// The authority supplies names and other details. `server` is null if it cannot be reached.
+[[nodiscard]] Event event_of(const monitor::Alarm& alarm, const authority::AuthorityClient* server);
 
 /// Says whether a proposal that has left the inbox has passed. It is empty if that is unknown.
 [[nodiscard]] std::string proposal_outcome(const authority::AuthorityClient& server,

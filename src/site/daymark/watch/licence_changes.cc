@@ -1,5 +1,6 @@
 #include "daymark/watch/licence_changes.h"
 
+#include <algorithm>
 #include <map>
 
 #include <fmt/format.h>
@@ -14,6 +15,9 @@ namespace {
 
 using TermsHash = ByteArray<8>;
 using TermsByGpu = std::map<ChipId, TermsHash>;
+
+/// A GPU that had no licence in the first batch that the watcher saw may hold one from before.
+constexpr TermsHash unknown_terms{};
 
 TermsHash hash_of_terms(const order::Leaf& leaf) {
   std::string text = fmt::format("{} {} {} {} {} {} {}", leaf.allowance.value, leaf.cluster_max,
@@ -62,16 +66,19 @@ Outcome<void> compare_licence_terms(const authority::AuthorityClient& server,
   if (batch == nullptr) return is_first ? save_summary(file, {}, {}) : Outcome<void>{};
   if (!is_first && equal(ByteView(*saved).first(sizeof(Digest)), batch->root)) return {};
   TermsByGpu terms = is_first ? TermsByGpu() : parse_summary(*saved);
-  const bool had_licences = !terms.empty();
+  const bool had_licences =
+      std::ranges::any_of(terms, [](const auto& one) { return one.second != unknown_terms; });
   std::size_t changed = 0;
   ChipId example;
   DAYMARK_CHECK(client::visit_leaves(
       server, {batch->root, batch->leaves}, [&](const order::Leaf& leaf) -> Outcome<void> {
+        if (is_first) terms[leaf.chip] = unknown_terms;
         // A GPU that sent no request has a denial, and keeps its terms.
         if (leaf.kind != order::LeafKind::licence) return {};
         const TermsHash hash = hash_of_terms(leaf);
         const auto [known, is_new] = terms.try_emplace(leaf.chip, hash);
-        const bool differs = is_new ? !had_licences : std::exchange(known->second, hash) != hash;
+        const TermsHash before = std::exchange(known->second, hash);
+        const bool differs = is_new || (before == unknown_terms ? !had_licences : before != hash);
         if (differs && ++changed == 1) example = leaf.chip;
         return {};
       }));

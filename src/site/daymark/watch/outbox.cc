@@ -25,8 +25,7 @@ std::string_view severity_of(EventKind kind) {
     case EventKind::restriction:
     case EventKind::log:
     case EventKind::denial: return "critical";
-    case EventKind::order:
-    case EventKind::appeal: return "info";
+    case EventKind::order: return "info";
     default: return "warning";
   }
 }

@@ -4,12 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/client/chip_lookup.h"
 #include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"
-#include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/tlog/errors.h"
@@ -75,10 +73,7 @@ Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clo
 }
 
 Outcome<void> Watcher::note_alarm(const monitor::Alarm& alarm) {
-  Event event = event_of(alarm, [&](const ChipId& chip) {
-    const std::string label = server_ ? client::chip_label(*server_, chip) : "";
-    return label.empty() ? "GPU " + to_hex(chip.view()) : label;
-  });
+  const Event event = event_of(alarm, server_ ? &*server_ : nullptr);
   // The witnesses' time counts, because a clock that is ahead would hide a current order.
   const UnixMillis now =
       std::min(clock_.now(), logs_ ? logs_->main().witnessed_at() : UnixMillis{});
@@ -90,8 +85,6 @@ Outcome<void> Watcher::note_alarm(const monitor::Alarm& alarm) {
   if (event.kind == EventKind::appeal && is_reading_history_ &&
       std::ranges::none_of(outbox_.current(), is_appealed))
     return {};
-  if (server_ && alarm.order && event.deadline.value != 0)
-    event.summary += later_start_text(*server_, *alarm.order);
   return outbox_.add(event, clock_.now());
 }
 

@@ -1,7 +1,10 @@
 #include "daymark/authority/client/order_lookup.h"
 
+#include <algorithm>
+
 #include <fmt/format.h>
 
+#include "daymark/authority/client/chip_lookup.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
@@ -33,12 +36,42 @@ Outcome<Digest> find_order(const authority::AuthorityClient& server, std::string
                     : fmt::format("{} orders match. Give more digits.", matches.size()));
 }
 
-Outcome<UnixMillis> fetch_binding_time(const authority::AuthorityClient& server,
-                                       const Digest& order) {
+SubmittedOrder parse_submitted_order(const nlohmann::json& view) {
+  const auto text = [](const nlohmann::json& object, const char* name) {
+    return sanitise(daymark::internal::text_member(object, name).value_or(""));
+  };
+  SubmittedOrder out;
+  if (!view.is_object()) return out;
+  out.binds_at = from_rfc3339(text(view, "binds_at")).value_or(UnixMillis{});
+  for (const nlohmann::json& chip : view.value("chips", nlohmann::json())) {
+    const auto id = from_hex_fixed<ChipId::size>(chip.is_string() ? chip.get<std::string>() : "");
+    if (id) out.chips.push_back({*id});
+  }
+  for (const nlohmann::json& appeal : view.value("appeals", nlohmann::json())) {
+    // The hash goes into a command that the reader may paste.
+    if (is_hash_prefix(text(appeal, "hash"))) out.appeal = text(appeal, "hash");
+    out.appeal_end = from_rfc3339(text(appeal, "term")).value_or(UnixMillis{});
+  }
+  return out;
+}
+
+Outcome<SubmittedOrder> fetch_submitted_order(const authority::AuthorityClient& server,
+                                              const Digest& order) {
   DAYMARK_TRY(const std::string body, server.get("/orders/" + to_hex(order)));
   DAYMARK_TRY(const nlohmann::json view, about(daymark::internal::parse_json(body), server.url()));
-  return from_rfc3339(daymark::internal::text_member(view, "binds_at").value_or(""))
-      .value_or(UnixMillis{});
+  return parse_submitted_order(view);
+}
+
+std::string targets_text(const authority::AuthorityClient* server, std::span<const ChipId> chips) {
+  constexpr std::size_t named_max = 8;
+  if (chips.empty()) return "the whole fleet";
+  std::string out;
+  for (const ChipId& chip : chips.first(std::min(chips.size(), named_max))) {
+    const std::string label = server == nullptr ? "" : chip_label(*server, chip);
+    out += (out.empty() ? "" : ", ") + (label.empty() ? "GPU " + to_hex(chip.view()) : label);
+  }
+  if (chips.size() > named_max) out += fmt::format(" and {} more", chips.size() - named_max);
+  return out;
 }
 
 }  // namespace daymark::client

@@ -1,7 +1,12 @@
 // Finds submitted orders at the authority. Its answers are not verified.
 #pragma once
 
+#include <span>
+#include <string>
 #include <string_view>
+#include <vector>
+
+#include <nlohmann/json_fwd.hpp>
 
 #include "daymark/authority/client.h"
 
@@ -15,9 +20,22 @@ namespace daymark::client {
 [[nodiscard]] Outcome<Digest> find_order(const authority::AuthorityClient& server,
                                          std::string_view prefix);
 
-/// When the order takes effect, or 0 if it is not logged yet. Errors: errc::authority_not_found if
-/// it was never submitted; those of the client.
-[[nodiscard]] Outcome<UnixMillis> fetch_binding_time(const authority::AuthorityClient& server,
-                                                     const Digest& order);
+struct SubmittedOrder {
+  UnixMillis binds_at;        ///< 0 if it is not logged yet.
+  std::vector<ChipId> chips;  ///< Empty for the whole fleet.
+  std::string appeal;         ///< The hash of the appeal against it, if there is one.
+  UnixMillis appeal_end;      ///< When that appeal ends the suspension, unless it is confirmed.
+};
+
+/// Reads a response of GET /orders/HASH. Fields that are missing or malformed stay empty.
+[[nodiscard]] SubmittedOrder parse_submitted_order(const nlohmann::json& view);
+
+/// Errors: errc::authority_not_found if it was never submitted; those of the client.
+[[nodiscard]] Outcome<SubmittedOrder> fetch_submitted_order(
+    const authority::AuthorityClient& server, const Digest& order);
+
+/// Names the first few GPUs, or else "the whole fleet". Without a server it gives their IDs.
+[[nodiscard]] std::string targets_text(const authority::AuthorityClient* server,
+                                       std::span<const ChipId> chips);
 
 }  // namespace daymark::client
