@@ -34,6 +34,7 @@ suspend() { # REASON : the maker proposes it, and sets $order
 succeeds on hub dm up --detach --enforce --chips simulated:1 --listen 127.0.0.1:7100 || exit
 succeeds on node dm up --detach --join "$(token)" --chips simulated:1
 succeeds on hub dm admit --all
+advance_clock 2h --step 1h
 go_to_production
 log_in owner maker regulator authority
 run_on authority signer.log signer run --poll-ms 200
@@ -50,7 +51,7 @@ on nobody json 2 '.error.text | contains("--log-url")' log monitor --once --dir 
 start_watcher
 suspend "Export review"
 advance_clock 0s
-check "the command has run" grep -q "Proposed: .*suspend" "$work/mail"
+check "the command has run" grep -q "Proposed: .*suspend.*node/gpu0" "$work/mail"
 check "the metrics show the backlog" has_metric 'daymark_watch_undelivered{destination="webhook"} 1'
 on owner json 1 '[.problems[].check] == ["watcher"]' doctor
 on regulator json 0 '.items[0].submitted' inbox sign "$order"
@@ -86,6 +87,8 @@ eventually "the signer has its new rules" grep -qF "$work/rules.json" "$work/sig
 succeeds on node dm down
 advance_clock 8h --step 2h
 check "the appeal" alerted appeal "appealed"
+read -ra confirmation < <(sed -n 's/.*suspension of node.gpu0 ends by .* with: daymark //p' "$work/mail")
+on maker json 0 '.submitted | not' "${confirmation[@]}"
 check "the denial case" alerted denial "It left its site."
 check "the silent host" alerted silent_host node
 check "the new terms" alerted licence_terms "new licence terms"
@@ -106,13 +109,32 @@ on owner json 0 .proposal charter replace-key owner "$work/new/owner.pub"
 on maker json 0 '.items[0].submitted' inbox sign "$(jq -r .proposal "$work/answer")"
 advance_clock 74h
 on owner json 1 '.complete and any(.events[]; .kind == "permission") and all(.events[]; .kind != "contact" and .kind != "log")' watch --once
+on owner json 1 '.problems[0].fix | contains("daymark login")' doctor
+on owner json 2 '.error.text | contains("daymark login")' inbox
 on owner json 0 '.party == "owner"' login --key "$work/new/owner.key"
 on owner json 0 '.signers | sort == ["maker", "regulator"]' order show "${appealed:0:12}"
 on owner json 0 '(.signers | index("owner")) and all(.life[]; .detail | contains("no known") | not)' order show "$handover"
+check "it lists the changes" jq -e 'any(.changes[]; .member == "trial")' "$work/answer"
+
+# A host that joins now needs the new key's consent to send its usage.
+on owner json 0 '.problems == []' doctor
+succeeds on late dm up --detach --join "$(token)" --chips simulated:1
+on owner json 1 .complete watch --once
+succeeds on maker dm admit --all --key "$work/keys/maker.key" --key "$work/new/owner.key" --key "$work/keys/authority.key"
+on owner json 1 '.problems[0].fix | contains("usage collect")' doctor
+on owner json 0 .collecting usage collect
+on owner json 0 '.problems == []' doctor
+: >"$work/mail"
 advance_clock 4d --step 2d
 on owner json 1 .complete watch --once --command "cat >>'$work/mail'"
+check "the new GPU's first terms" grep -q "new licence terms: 1" "$work/mail"
 check "the expired proposal" grep -q "Resolved: This proposal has not passed" "$work/mail"
 check "the end of the time to answer" grep -q "The time for an answer has ended" "$work/mail"
+on maker json 0 .case chip deny hub/gpu0
+case=$(jq -r .case "$work/answer")
+for party in maker regulator; do on $party json 0 . chip deny hub/gpu0 --case "$case"; done
+on owner json 1 'any(.events[]; .action | contains("stops the GPU from"))' watch --once
+on owner json 3 '.error.text | contains("chip restore")' order appeal "$case" --text "It is still here."
 
 # The watcher's disk fills up. It says so, and catches up when there is space again.
 skipped=()

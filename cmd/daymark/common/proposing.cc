@@ -104,7 +104,10 @@ Outcome<void> PartyConnection::open_keys(const std::vector<std::string>& named, 
       return std::unexpected(unknown_key(name, charter_, language));
     }
   }
-  return {};
+  if (!keys_.empty() || !client_.access().bearer.empty() || saved_key().empty()) return {};
+  Failure replaced = unknown_key(saved_key(), charter_, language);
+  replaced.detail += common_phrase::log_in_again.format(language);
+  return std::unexpected(replaced);
 }
 
 std::string inbox_sign_command(const Digest& id, const authority::AuthorityClient& server) {

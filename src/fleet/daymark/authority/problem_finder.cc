@@ -1,5 +1,6 @@
 #include "daymark/authority/problem_finder.h"
 
+#include <algorithm>
 #include <map>
 #include <ranges>
 
@@ -9,12 +10,14 @@
 #include "daymark/authority/backup.h"
 #include "daymark/authority/chip_directory.h"
 #include "daymark/authority/forecast/batch_summary.h"
+#include "daymark/authority/metering/summaries.h"
 #include "daymark/authority/silent_hosts.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/timer.h"
 #include "daymark/net/certificates.h"
 #include "daymark/tlog/errors.h"
+#include "daymark/usage/billing/collection.h"
 
 namespace daymark::authority {
 
@@ -136,6 +139,28 @@ void add_silent_hosts(std::vector<SilentHost> hosts, bool has_details, ProblemRe
   out.silent_hosts = std::move(hosts);
 }
 
+/// A host accepts the setting for the collection of usage only from the owner's key in its charter.
+Outcome<void> find_unconfirmed_collection(Authority& authority, const order::Charter& charter,
+                                          Problems& out) {
+  Records& records = authority.records();
+  DAYMARK_TRY(const std::vector<Byte> setting, metering::stored_collection(records));
+  const Result<billing::Collection> collection = billing::parse_collection(setting);
+  if (!collection || !collection->reader || billing::verify_collection(setting, charter)) return {};
+  DAYMARK_TRY(const std::uint64_t count, records.chip_count());
+  DAYMARK_TRY(const auto newest, records.chips_page({std::max<std::uint64_t>(count, 1) - 1, 1}));
+  if (newest.empty()) return {};
+  DAYMARK_TRY(const auto orders, records.stream_after({newest.front().chip, 0}));
+  if (orders.empty()) return {};
+  const DatedCharter& at_enrolment =
+      authority.orders().charters().in_force(orders.front().submitted);
+  const Result<order::Charter> then = order::parse_charter(at_enrolment.encoded);
+  if (then && billing::verify_collection(setting, *then)) return {};
+  out.push_back({std::string(problem_code::usage_unconfirmed),
+                 "The owner's key has changed, so hosts that joined since then send no usage.",
+                 "The owner must run `daymark usage collect` with the new key."});
+  return {};
+}
+
 Outcome<void> add_licence_span(Records& records, ProblemReport& out) {
   DAYMARK_TRY(const std::vector<IssuedBatch> newest, records.batches({.limit = 1}));
   if (newest.empty()) return {};
@@ -158,7 +183,12 @@ Outcome<void> add_end_dates(Authority& authority, const ProblemNotes& notes, Pro
     const auto served = net::inspect_certificate(read_text(notes.certificate_file).value_or(""));
     if (served) out.certificate_end = served->end;
   }
-  return add_licence_span(authority.records(), out);
+  DAYMARK_CHECK(add_licence_span(authority.records(), out));
+  const auto waiting = std::ranges::find(out.problems, problem_code::batch_waiting, &Problem::code);
+  if (waiting != out.problems.end() && out.licences_end)
+    waiting->message +=
+        fmt::format(" The current licences end at {}.", to_rfc3339(*out.licences_end));
+  return {};
 }
 
 Outcome<void> find_opened_gates(Authority& authority, bool has_details, Problems& out) {
@@ -211,6 +241,7 @@ Outcome<ProblemReport> find_problems(Authority& authority, Audience audience) {
     DAYMARK_CHECK(find_opened_gates(authority, has_details, out.problems));
     DAYMARK_TRY(std::vector<SilentHost> silent, current_silent_hosts(authority, notes));
     add_silent_hosts(std::move(silent), has_details, out);
+    DAYMARK_CHECK(find_unconfirmed_collection(authority, charter, out.problems));
   }
   DAYMARK_CHECK(add_end_dates(authority, notes, out));
   out.peers_checked = notes.peers_checked;

@@ -25,9 +25,11 @@ inline constexpr std::string_view batch_geofence = "batch_geofence";
 inline constexpr std::string_view gate_opened = "gate_opened";
 inline constexpr std::string_view peer_refuses = "peer_refuses";
 inline constexpr std::string_view hosts_silent = "hosts_silent";
-inline constexpr std::array all{
-    log_behind,    witness_unreachable, mirror_unreachable, terms_invalid, batch_waiting,
-    batch_refused, batch_geofence,      gate_opened,        peer_refuses,  hosts_silent};
+inline constexpr std::string_view usage_unconfirmed = "usage_unconfirmed";
+inline constexpr std::array all{log_behind,     witness_unreachable, mirror_unreachable,
+                                terms_invalid,  batch_waiting,       batch_refused,
+                                batch_geofence, gate_opened,         peer_refuses,
+                                hosts_silent,   usage_unconfirmed};
 }  // namespace problem_code
 
 struct Problem {

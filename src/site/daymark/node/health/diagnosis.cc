@@ -22,7 +22,7 @@ Check check_of_code(std::string_view code) {
   namespace known = authority::problem_code;
   if (code == known::gate_opened) return Check::gate;
   if (code == known::log_behind) return Check::log;
-  if (code == known::hosts_silent) return Check::hosts;
+  if (code == known::hosts_silent || code == known::usage_unconfirmed) return Check::hosts;
   if (code == known::witness_unreachable || code == known::peer_refuses) return Check::witnesses;
   if (code == known::mirror_unreachable) return Check::mirrors;
   const bool is_licensing = code.starts_with("batch_") || code == known::terms_invalid;
@@ -150,6 +150,10 @@ class Diagnosis {
     if (has(Check::credential)) return;
     if (facts_.is_released && !facts_.is_first_machine()) {
       add(Check::credential, facts_.authority.url, phrase::host_retired, phrase::fix_retired);
+      return;
+    }
+    if (facts_.authority.uses_key && !facts_.settings) {
+      add(Check::credential, facts_.authority.url, phrase::key_rejected, phrase::fix_login);
       return;
     }
     Translated fix = phrase::fix_credential_party;

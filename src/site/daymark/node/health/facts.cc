@@ -224,6 +224,7 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
       std::async(std::launch::async, [&] { return query_own_authority(out, address, probes); });
   std::vector<GpuFacts> gpus = query_gpus(directory, context, probes);
   out.authority = authority.get();
+  out.authority.uses_key = !context.key.empty();
   // A party's directory names no credential, because the party signs in with its key.
   if (!context.credential.empty() && address.access.bearer.empty())
     out.authority.rejects_credential = true;

@@ -42,7 +42,8 @@ struct AuthorityFacts {
   Outcome<void> reached;
   std::string last_log_line;  ///< From the log of a local authority that was not reached.
   bool rejects_credential = false;
-  Millis clock_ahead;  ///< How far this machine's clock is certainly ahead; negative if behind.
+  bool uses_key = false;  ///< Whether this machine logs in with a party's key.
+  Millis clock_ahead;     ///< How far this machine's clock is certainly ahead; negative if behind.
   authority::ProblemReport report;
   std::vector<Byte> charter;  ///< The charter in force, or empty if it is unknown.
   std::string helpers;        ///< The addresses that witnesses and beacons have announced.
