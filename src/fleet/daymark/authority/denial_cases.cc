@@ -9,6 +9,7 @@
 #include "daymark/base/text.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
+#include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/lawful_internal.h"
 #include "daymark/order/signed_file_internal.h"
@@ -229,6 +230,8 @@ Outcome<DenialCase> DenialCases::take_notice(const order::NoticeFile& file,
                                              const std::string& party, UnixMillis now) {
   DAYMARK_TRY(const order::Charter charter, about(orders_.charter(), "charter"));
   DAYMARK_TRY(const order::FindingNotice notice, about(order::parse_notice(file.notice), "notice"));
+  if (order::is_metering_only(charter))
+    return refuse(errc::order_kind_forbidden, "denial", "this fleet only meters");
   if (!notice.chip) return refuse(errc::finding_chip, "notice");
   DAYMARK_TRY(const auto record, records_.chip(*notice.chip));
   if (!record || record->released) return refuse(errc::authority_chip_unknown, "notice");
