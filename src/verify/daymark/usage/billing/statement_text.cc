@@ -147,6 +147,8 @@ std::vector<std::string> notes_of(const Statement& statement, Language language)
   add(phrase::committed, to_hex(statement.root).substr(0, root_digits), statement.log_index.value,
       to_rfc3339(statement.logged_at));
   add(phrase::fleet, statement.fleet_name, to_hex(statement.charters.back()));
+  if (statement.charters.size() > 1)
+    add(phrase::first_fingerprint, to_hex(statement.charters.front()));
   if (statement.is_trial) add(phrase::trial);
   if (statement.is_metering_only) add(phrase::metering_only);
   return out;
