@@ -20,6 +20,7 @@ advance_clock 2h
 for machine in hub node; do check "$machine is healthy" is_healthy $machine; done
 on hub json 0 '.fair and .metering_only' charter check "$work/hub/law/fleet.charter"
 on hub json 3 .error order draft suspend --for 1h --reason review --propose
+on hub json 3 '.error.text | contains("only meters")' chip deny node/gpu0 --rule review --evidence README.md
 on hub json 0 . bundle make --chip node/gpu0 --out "$work/node.bundle"
 on nobody json 0 '.metering_only' verify "$work/node.bundle" --trust "$(sha256sum <"$work/hub/law/fleet.charter" | cut -c1-64)"
 on hub json 0 '.events == []' watch --once
@@ -34,6 +35,10 @@ log_in owner maker regulator
 advance_clock 74h
 on hub json 0 '.fair and (.metering_only | not)' charter check "$work/hub/law/current.charter"
 on owner json 0 ".recipient == \"$(awk '$1 == "seal" { print $2 }' "$work/hub/client/usage.pub")\"" usage collect
+on owner json 2 '.error.text | contains("meters no GPUs")' usage report
+on owner json 3 '.error.text | contains("only a login")' up token
+on hub dm usage statement --month "$(date -u +%Y-%m)" --out "$work/statement" >"$work/notes" 2>&1
+check "a statement has the first fingerprint" grep -q "$(sha256sum <"$work/hub/law/fleet.charter" | cut -c1-64)" "$work/statement.html"
 on owner json 3 '.error.text | contains("operator")' usage statement --month "$(date -u +%Y-%m)" --out "$work/statement"
 on maker json 0 '.submitted | not' order draft suspend --chip node/gpu0 --for 1h --reason review --propose
 on regulator json 0 '.items[0].submitted' inbox sign "$(jq -r .id "$work/answer")"

@@ -1,4 +1,6 @@
 // daymark signer run: signs the licence batches that comply with a rules file.
+#include <filesystem>
+
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
@@ -43,6 +45,11 @@ Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
   }
   if (options.rules.empty()) options.rules = installation::Directory(home_folder()).rules();
   constexpr std::size_t rules_size_max = 65'536;
+  if (std::error_code error; !std::filesystem::exists(options.rules, error) && !error) {
+    return refuse(
+        errc::file_not_opened, options.rules,
+        "it does not exist; copy rules.json from the fleet's first machine, or pass --rules");
+  }
   DAYMARK_TRY(const std::string text, read_text(options.rules, rules_size_max));
   auto rules = order::parse_signing_rules(text);
   if (!rules) {

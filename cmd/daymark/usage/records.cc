@@ -1,6 +1,7 @@
 #include "usage/records.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "common/home.h"
 
@@ -60,6 +61,11 @@ Outcome<usage::CollectedUsage> home_usage(const usage::LabelFiles& files,
   for (installation::ContextChip& retired : installation::retired_gpus(folder)) {
     if (std::ranges::find(chips, retired.name, &installation::ContextChip::name) == chips.end())
       chips.push_back(std::move(retired));
+  }
+  if (std::error_code none; chips.empty() && !std::filesystem::exists(folder.settings(), none)) {
+    return refuse(errc::usage_wrong, home_folder(),
+                  "This machine meters no GPUs. Run the command on a GPU host, or ask the operator "
+                  "for a usage statement.");
   }
   usage::CollectedUsage out;
   for (const installation::ContextChip& chip : chips) {

@@ -50,7 +50,7 @@ std::optional<std::string_view> key_login_in(const net::HttpRequest& request) {
 Outcome<Caller> admit_key_login(std::string_view token, std::string_view path,
                                 const order::Charter& charter, UnixMillis now) {
   const auto refused = [&](std::string why) {
-    return refuse(errc::authority_key_refused, std::string(path), std::move(why));
+    return refuse(errc::authority_key_refused, {}, std::move(why));
   };
   const Result<KeyLogin> login = open_key_login(token);
   if (!login) return refused("the login is malformed or its signature is wrong");
@@ -81,7 +81,8 @@ Outcome<Caller> admit_party_as_reader(Caller caller, const Route& route,
   };
   const order::Party* const party = party_of_caller(caller, charter);
   const bool only_reads = route.roles.has(Role::auditor) && route.roles.has(Role::admin);
-  if (party == nullptr || !only_reads) return denied("a party's key");
+  if (party == nullptr || !only_reads)
+    return denied("it needs a credential from the operator, not a party's key");
   if (party->role == order::Role::owner || party->role == order::Role::authority) {
     caller.role = Role::auditor;
     return caller;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <filesystem>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -215,6 +216,13 @@ Result<Settings> parse_settings(std::string_view json) {
 }
 
 Outcome<Settings> read_settings(const Directory& directory) {
+  std::error_code none;
+  if (!std::filesystem::exists(directory.settings(), none) &&
+      std::filesystem::exists(directory.context(), none)) {
+    return refuse(
+        errc::file_not_opened, directory.settings(),
+        "this directory has only a login; run the command on the machine where `daymark up` runs");
+  }
   DAYMARK_TRY(const std::string text, read_text(directory.settings(), state_file_size_max));
   return settings_in(text, directory.settings());
 }
