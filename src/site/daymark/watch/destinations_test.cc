@@ -12,7 +12,7 @@ namespace {
 
 struct Destinations : ::testing::Test {
   Destinations() {
-    Outbox outbox = Outbox::open(directory.path() + "/outbox.json", {}, {}).value();
+    Outbox outbox = Outbox::open(directory.path() + "/outbox.json", {}).value();
     EXPECT_TRUE(outbox.add(
         {EventKind::restriction, "order", "Reason: \"$(echo no)\" `echo no`; exit 1", "Appeal."},
         {}));
