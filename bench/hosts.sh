@@ -72,12 +72,13 @@ start_cosigners() {
       --log "$(jq -r .log_vkey "$work/log.example.json")" --port $((port + 1 + i)) "${mirror[@]}"
   done
 }
-new_fleet() { # PROGRAM HOSTS own|any enrolled|new: leaves the authority stopped
+new_fleet() { # PROGRAM HOSTS own|any enrolled|new [CHARTER]: leaves the authority stopped
   local beacons=("${beacon_names[@]/#/$work/keys/}")
   end "${!pid_of[@]}"
   rm -rf "$work/run" && mkdir "$work/run"
   program=("$1") store=(--dir "$work/run/authority") gpus=$((8 * $2)) offset=0
   cp "$work/edition-$([ "$1" = "$previous" ] && echo 2 || echo 3).charter" "$work/fleet.charter" # The baseline knows no edition 3.
+  [ $# = 4 ] || cp "$5" "$work/fleet.charter"
   write_clock
   start_cosigners
   "$1" authority grant "${store[@]}" --role operator --out "$work/run/operator" >/dev/null 2>&1
@@ -189,7 +190,10 @@ archive() {
   local first_bytes first_hour hour=0 batches=0 logged
   entries() { curl -sf --cacert "$work/tls.pem" "$authority/checkpoint" | sed -n 2p; }
   stored_bytes() { du -sB1 "$work/run/authority" | cut -f 1; }
-  new_fleet daymark "$hosts" own enrolled
+  # The interval between batches depends on the charter's periods, so this part needs the defaults.
+  jq 'del(.bounds)' "$work/fleet.json" >"$work/defaults.json"
+  daymark charter new "$work/defaults.json" --out "$work/defaults.charter" >/dev/null
+  new_fleet daymark "$hosts" own enrolled "$work/defaults.charter"
   jq '.validity_s = 7 * 86400' "$work/terms.json" >"$work/run/terms.json"
   jq '.validity = {least: "7d", most: "7d"}' "$work/rules.json" >"$work/run/rules.json"
   program=(daymark --clock-file "$work/clock")
