@@ -73,7 +73,7 @@ TEST(Metrics, EveryFigureIsRead) {
   EXPECT_EQ(read->at("daymark_answers_total{status=\"401\"}"), 3U);
   EXPECT_EQ(read->at("daymark_problem{code=\"log_behind\"}"), 1U);
   EXPECT_EQ(read->at("daymark_problem{code=\"batch_waiting\"}"), 0U);
-  EXPECT_EQ(read->size(), 4 + order::order_kind_count + 4 + 10 + 2);
+  EXPECT_EQ(read->size(), 4 + order::order_kind_count + 4 + 11 + 2);
 }
 
 TEST(Metrics, NothingIsWellFormedToo) {
