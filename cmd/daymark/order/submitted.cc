@@ -31,9 +31,10 @@ std::string timeline_text(const nlohmann::json& order, const authority::Authorit
   if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
   if (const auto chips = client::parse_submitted_order(order).chips; !chips.empty())
     out += fmt::format("GPUs: {}\n", client::targets_text(&server, chips));
-  for (const auto& one : order.value("changes", nlohmann::json::array()))
+  for (const auto& one : order.value("changes", nlohmann::json::array())) {
     out +=
         changes_text({{one.value("member", ""), one.value("before", ""), one.value("after", "")}});
+  }
   for (const auto& event : order.value("life", nlohmann::json::array())) {
     const bool dated = event.contains("at") && event["at"].is_string();
     const std::string detail = event.value("detail", "");

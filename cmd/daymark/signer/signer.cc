@@ -37,6 +37,16 @@ std::string poll_text(const Outcome<std::optional<client::SignedBatch>>& result)
                      batch->issued ? "it has been issued" : "it needs more signatures");
 }
 
+Outcome<std::string> read_rules_text(const std::string& file) {
+  constexpr std::size_t size_max = 65'536;
+  if (std::error_code error; !std::filesystem::exists(file, error) && !error) {
+    return refuse(
+        errc::file_not_opened, file,
+        "it does not exist; copy rules.json from the fleet's first machine, or pass --rules");
+  }
+  return read_text(file, size_max);
+}
+
 Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
   if (options.key.empty()) options.key = saved_key();
   if (options.key.empty()) {
@@ -44,13 +54,7 @@ Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
                   "Specify a party's key, or run `daymark login` with it.");
   }
   if (options.rules.empty()) options.rules = installation::Directory(home_folder()).rules();
-  constexpr std::size_t rules_size_max = 65'536;
-  if (std::error_code error; !std::filesystem::exists(options.rules, error) && !error) {
-    return refuse(
-        errc::file_not_opened, options.rules,
-        "it does not exist; copy rules.json from the fleet's first machine, or pass --rules");
-  }
-  DAYMARK_TRY(const std::string text, read_text(options.rules, rules_size_max));
+  DAYMARK_TRY(const std::string text, read_rules_text(options.rules));
   auto rules = order::parse_signing_rules(text);
   if (!rules) {
     const Failure& inner = rules.error();

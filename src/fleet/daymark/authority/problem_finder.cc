@@ -185,9 +185,10 @@ Outcome<void> add_end_dates(Authority& authority, const ProblemNotes& notes, Pro
   }
   DAYMARK_CHECK(add_licence_span(authority.records(), out));
   const auto waiting = std::ranges::find(out.problems, problem_code::batch_waiting, &Problem::code);
-  if (waiting != out.problems.end() && out.licences_end)
+  if (waiting != out.problems.end() && out.licences_end) {
     waiting->message +=
         fmt::format(" The current licences end at {}.", to_rfc3339(*out.licences_end));
+  }
   return {};
 }
 

@@ -21,9 +21,10 @@ Outcome<Endpoint> resolve_endpoint(const std::string& host_and_port) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_DGRAM;
   addrinfo* found = nullptr;
-  if (const int error = ::getaddrinfo(url->host.c_str(), nullptr, &wanted, &found); error != 0)
+  if (const int error = ::getaddrinfo(url->host.c_str(), nullptr, &wanted, &found); error != 0) {
     return refuse(errc::net_unreachable, host_and_port,
                   fmt::format("the host name cannot be resolved: {}", ::gai_strerror(error)));
+  }
   const std::unique_ptr<addrinfo, void (*)(addrinfo*)> owned(found, ::freeaddrinfo);
   const addrinfo* chosen = found;
   while (chosen != nullptr && chosen->ai_family != AF_INET)
