@@ -45,6 +45,8 @@ on owner json 0 '.problems == []' doctor
 advance_clock 74h
 advance_clock 25h
 on owner json 0 '.complete and .events == []' watch --once
+on owner dm status >"$work/status" 2>&1
+check "status tells a party where the GPUs are listed" grep -q "daymark chip list" "$work/status"
 on nobody json 2 '.error.text | contains("--log-url")' log monitor --once --dir "$work/blind" --charter "$work/owner/law/fleet.charter"
 
 # Alertmanager is down, and the watcher is killed before it can deliver.
@@ -83,6 +85,7 @@ jq '.cluster_max = 4' "$work/hub/terms.json" >"$work/terms.json" && mv "$work/te
 kill "$signer"
 jq '.cluster.most = 4' "$work/authority/rules.json" >"$work/rules.json"
 run_on authority signer.log signer run --poll-ms 200 --rules "$work/rules.json"
+signer=$!
 eventually "the signer has its new rules" grep -qF "$work/rules.json" "$work/signer.log"
 succeeds on node dm down
 advance_clock 8h --step 2h
@@ -92,6 +95,7 @@ on maker json 0 '.submitted | not' "${confirmation[@]}"
 check "the denial case" alerted denial "It left its site."
 check "the silent host" alerted silent_host node
 check "the new terms" alerted licence_terms "new licence terms"
+on authority json 1 'any(.events[]; .summary | contains("began before this watcher started"))' watch --once
 check "the metrics count it" has_metric 'daymark_watch_events{kind="silent_host"} 1'
 kill "$receiver" && wait "$receiver"
 start_alertmanager
@@ -163,6 +167,12 @@ if mount -t tmpfs -o size=4m,mode=700 daymark-test "$work/maker/watch" 2>/dev/nu
 else
   skipped=("a full disk needs permission to mount a tmpfs")
 fi
+
+# The signer stops. The problem says how long the licences last.
+kill "$signer"
+advance_clock 2d --step 12h
+on owner dm doctor >"$work/doctor" 2>&1
+check "the licences' end" grep -q "The current licences end at" "$work/doctor"
 
 # An order that is logged just before the authority goes down is read from a mirror.
 suspend "Second review"

@@ -242,8 +242,10 @@ std::vector<Alarm> FleetView::judge(const SeenEntry& entry, const order::SignedO
 void FleetView::remember(const SeenEntry& entry, const order::Order& order,
                          const order::OpenedContent* opened) {
   if (order.kind == OrderKind::license) {
+    const order::Bounds& bounds = charter_of(order)->bounds;
     batches_.push_back({entry.index, order.hash, order.batch_root, order.count,
-                        charter_of(order)->bounds.licence_longest});
+                        bounds.licence_longest,
+                        std::min(entry.logged.latest, order.expires) + bounds.notice});
   }
   if (order.kind == OrderKind::enrol) enrolments_.push_back({order.issued});
   const bool releases = order.kind == OrderKind::release;
@@ -305,6 +307,12 @@ std::optional<Alarm> FleetView::check_batch(const AlarmOrder& about,
   return alarm_about(
       errc::monitor_batch_short, about,
       fmt::format("{} enrolments precede it, but it has {} leaves", due, order.count));
+}
+
+const SeenBatch* FleetView::newest_batch_in_effect(UnixMillis now) const {
+  const auto found = std::find_if(batches_.rbegin(), batches_.rend(),
+                                  [&](const SeenBatch& batch) { return batch.notice_end <= now; });
+  return found == batches_.rend() ? nullptr : &*found;
 }
 
 std::optional<crypto::PublicKey> FleetView::key_of(const ChipId& chip) const {

@@ -43,7 +43,8 @@ struct SeenBatch {
   Digest order{};
   Digest root{};
   std::uint64_t leaves = 0;
-  Millis longest;  ///< of its licences, by the charter that it was made under
+  Millis longest;              ///< of its licences, by the charter that it was made under
+  UnixMillis notice_end = {};  ///< The latest time at which the notice for its terms can end.
 };
 
 /// A finding in the log. What it says is known to whom it was sealed.
@@ -93,6 +94,9 @@ class FleetView {
   [[nodiscard]] const SeenBatch* newest_batch() const {
     return batches_.empty() ? nullptr : &batches_.back();
   }
+
+  /// The newest such batch whose notice has certainly ended at `now`, or null.
+  [[nodiscard]] const SeenBatch* newest_batch_in_effect(UnixMillis now) const;
 
   /// Key of a chip whose enrolment could be opened.
   [[nodiscard]] std::optional<crypto::PublicKey> key_of(const ChipId& chip) const;

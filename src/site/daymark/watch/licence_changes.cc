@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/batch_review.h"
+#include "daymark/authority/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 
@@ -16,7 +17,7 @@ namespace {
 using TermsHash = ByteArray<8>;
 using TermsByGpu = std::map<ChipId, TermsHash>;
 
-/// A GPU that had no licence in the first batch that the watcher saw may hold one from before.
+/// A GPU that had no licence in the first batch that the watcher read may hold one from before.
 constexpr TermsHash unknown_terms{};
 
 TermsHash hash_of_terms(const order::Leaf& leaf) {
@@ -56,23 +57,41 @@ Outcome<void> save_summary(const std::string& file, const Digest& root, const Te
   return write_file(file, bytes, FileMode::secret);
 }
 
+Outcome<TermsByGpu> fetch_terms(const authority::AuthorityClient& server,
+                                const monitor::SeenBatch* batch) {
+  TermsByGpu out;
+  if (batch == nullptr) return out;
+  const Outcome<void> read = client::visit_leaves(
+      server, {batch->root, batch->leaves}, [&](const order::Leaf& leaf) -> Outcome<void> {
+        out[leaf.chip] =
+            leaf.kind == order::LeafKind::licence ? hash_of_terms(leaf) : unknown_terms;
+        return {};
+      });
+  // If the authority no longer has the batch, all terms count as new.
+  if (!read && read.error().error.code == errc::authority_not_found) return TermsByGpu();
+  DAYMARK_CHECK(read);
+  return out;
+}
+
 }  // namespace
 
 Outcome<void> compare_licence_terms(const authority::AuthorityClient& server,
-                                    const monitor::SeenBatch* batch, const std::string& file,
+                                    const monitor::FleetView& fleet, UnixMillis now,
+                                    const std::string& file,
                                     const std::function<Outcome<void>(const Event&)>& report) {
   const Outcome<std::vector<Byte>> saved = read_file(file, 256UL << 20U);
   const bool is_first = !saved || saved->size() < sizeof(Digest);
+  const monitor::SeenBatch* const batch = fleet.newest_batch();
   if (batch == nullptr) return is_first ? save_summary(file, {}, {}) : Outcome<void>{};
   if (!is_first && equal(ByteView(*saved).first(sizeof(Digest)), batch->root)) return {};
-  TermsByGpu terms = is_first ? TermsByGpu() : parse_summary(*saved);
+  DAYMARK_TRY(TermsByGpu terms, is_first ? fetch_terms(server, fleet.newest_batch_in_effect(now))
+                                         : Outcome<TermsByGpu>(parse_summary(*saved)));
   const bool had_licences =
       std::ranges::any_of(terms, [](const auto& one) { return one.second != unknown_terms; });
   std::size_t changed = 0;
   ChipId example;
   DAYMARK_CHECK(client::visit_leaves(
       server, {batch->root, batch->leaves}, [&](const order::Leaf& leaf) -> Outcome<void> {
-        if (is_first) terms[leaf.chip] = unknown_terms;
         // A GPU that sent no request has a denial, and keeps its terms.
         if (leaf.kind != order::LeafKind::licence) return {};
         const TermsHash hash = hash_of_terms(leaf);
@@ -82,12 +101,13 @@ Outcome<void> compare_licence_terms(const authority::AuthorityClient& server,
         if (differs && ++changed == 1) example = leaf.chip;
         return {};
       }));
-  if (changed != 0 && !is_first) {
-    DAYMARK_CHECK(report({EventKind::licence_terms, to_hex(batch->order),
-                          fmt::format("GPUs that have new licence terms: {}. Stricter terms take "
-                                      "effect after the notice period.",
-                                      changed),
-                          "For one of them, run: daymark why " + to_hex(example.view())}));
+  if (changed != 0) {
+    DAYMARK_CHECK(
+        report({EventKind::licence_terms, to_hex(batch->order),
+                fmt::format("GPUs that have new licence terms: {}. Stricter terms take "
+                            "effect after the notice period{}.",
+                            changed, is_first ? ", which began before this watcher started" : ""),
+                "For one of them, run: daymark why " + to_hex(example.view())}));
   }
   return save_summary(file, batch->root, terms);
 }

@@ -10,11 +10,12 @@
 
 namespace daymark::watch {
 
-/// Compares the batch's leaves with the summary in `file`, calls `report` if any terms differ, and
-/// then saves the batch's summary. The first call only saves. `batch` is null if the log has none.
+/// Compares the newest batch's leaves with the summary in `file`, calls `report` if any terms
+/// differ, and then saves the batch's summary. Without a summary, it compares them with the terms
+/// that are in effect at `now`, so that a new watcher reports those that are still under notice.
 /// Errors: those of `report`, of client::visit_leaves and of write_file.
 [[nodiscard]] Outcome<void> compare_licence_terms(
-    const authority::AuthorityClient& server, const monitor::SeenBatch* batch,
+    const authority::AuthorityClient& server, const monitor::FleetView& fleet, UnixMillis now,
     const std::string& file, const std::function<Outcome<void>(const Event&)>& report);
 
 }  // namespace daymark::watch

@@ -159,7 +159,8 @@ Outcome<void> Watcher::ask_as_party(const authority::AuthorityClient& server,
       update("denials", denial_events(server, charter, now),
              [](const std::string&) { return "This case is closed."; }),
       logs_->main().is_up_to_date()
-          ? compare_licence_terms(server, logs_->main().fleet()->newest_batch(),
+          ? compare_licence_terms(server, *logs_->main().fleet(),
+                                  std::min(now, logs_->main().witnessed_at()),
                                   options_.directory + "/terms",
                                   [&](const Event& event) { return outbox_.add(event, now); })
           : Outcome<void>{}};
