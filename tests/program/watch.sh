@@ -95,7 +95,7 @@ on maker json 0 '.submitted | not' "${confirmation[@]}"
 check "the denial case" alerted denial "It left its site."
 check "the silent host" alerted silent_host node
 check "the new terms" alerted licence_terms "new licence terms"
-on authority json 1 'any(.events[]; .summary | contains("began before this watcher started"))' watch --once
+on authority json 1 'any(.events[]; .summary | contains("may already have ended"))' watch --once
 check "the metrics count it" has_metric 'daymark_watch_events{kind="silent_host"} 1'
 kill "$receiver" && wait "$receiver"
 start_alertmanager

@@ -102,12 +102,11 @@ Outcome<void> compare_licence_terms(const authority::AuthorityClient& server,
         return {};
       }));
   if (changed != 0) {
-    DAYMARK_CHECK(
-        report({EventKind::licence_terms, to_hex(batch->order),
-                fmt::format("GPUs that have new licence terms: {}. Stricter terms take "
-                            "effect after the notice period{}.",
-                            changed, is_first ? ", which began before this watcher started" : ""),
-                "For one of them, run: daymark why " + to_hex(example.view())}));
+    DAYMARK_CHECK(report({EventKind::licence_terms, to_hex(batch->order),
+                          fmt::format("GPUs that have new licence terms: {}. Stricter terms take "
+                                      "effect after the notice period{}.",
+                                      changed, is_first ? ", which may already have ended" : ""),
+                          "For one of them, run: daymark why " + to_hex(example.view())}));
   }
   return save_summary(file, batch->root, terms);
 }
