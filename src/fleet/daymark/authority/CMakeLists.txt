@@ -12,14 +12,14 @@ daymark_library(authority
     fence_terms.cc geofences.cc held_fences.cc routes_geofences.cc
     licence_limits.cc problem_finder.cc problems.cc
     key_login.cc key_login_token.cc proposal.cc proposal_store.cc routes_proposals.cc
-    carried_restrictions.cc denial_index.cc order_restrictions.cc standing_restrictions.cc
+    carried_restrictions.cc denial_index.cc order_history.cc order_restrictions.cc standing_restrictions.cc
     chip_directory.cc denial_cases.cc retirements.cc routes_chips.cc
     browser_front.cc paging.cc routes_grants.cc routes_survey.cc
     chores.cc folder_service.cc move.cc move_copy.cc move_folder.cc peer_heads.cc record_queries.cc residence.cc routes_status.cc service.cc
     postgres/forward.cc postgres/grants.cc postgres/leader.cc postgres/leaf_pages.cc postgres/lease.cc postgres/leaves.cc postgres/log_files.cc
     postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
     forecast/batch_summary.cc forecast/forecast.cc forecast/order_events.cc forecast/recent_batches.cc
-    forecast/references.cc forecast/routes.cc
+    forecast/log_entries.cc forecast/references.cc forecast/routes.cc
     metering/collector.cc metering/history.cc metering/hours.cc metering/members.cc metering/routes.cc metering/summaries.cc metering/tally.cc routes_usage.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     expiries_test.cc peer_watch_test.cc tls_key_test.cc cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc

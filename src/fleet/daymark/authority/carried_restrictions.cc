@@ -141,15 +141,9 @@ Outcome<void> add_appeal_deadline(Records& records, const OrderDesk& orders, Res
       about(order::parse_charter(orders.charters().in_force(appeal.logged_at).encoded), "charter"));
   one.detail = appeal.hash;
   one.appeal_deadline = appeal.logged_at + charter.bounds.appeal;
-  DAYMARK_TRY(const std::vector<StoredOrder> all, records.binding_orders());
-  const auto confirms = [&](const StoredOrder& stored) {
-    if (stored.kind != order::OrderKind::suspend || !stored.publication) return false;
-    const Result<order::OrderFile> file = order::parse_order_file(stored.file);
-    const auto scope = file ? order::parse_scope(file->content) : fail(file.error());
-    return scope && equal(scope->appeal, appeal.hash) &&
-           stored.publication->logged_at <= one.appeal_deadline;
-  };
-  if (std::ranges::any_of(all, confirms)) one.appeal_deadline = one.until;
+  const auto confirmations = orders.history().confirmations({&appeal, 1});
+  if (!confirmations.empty() && confirmations.front().logged.logged_at <= one.appeal_deadline)
+    one.appeal_deadline = one.until;
   return {};
 }
 

@@ -479,6 +479,7 @@ Outcome<void> OrderDesk::take_effect(const ParsedFile& parsed) {
 void OrderDesk::remember(const ParsedFile& parsed, const Binding& binding) {
   const order::Order& order = parsed.order;
   const auto places = stated_places(order, parsed.file.content);
+  history_.add(parsed, binding.logged);
   const MutexLock lock(index_mutex_);
   if (order.kind == order::OrderKind::amend) {
     ++revision_;

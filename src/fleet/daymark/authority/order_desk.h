@@ -11,6 +11,7 @@
 #include "daymark/authority/due_orders.h"
 #include "daymark/authority/feed.h"
 #include "daymark/authority/order_check.h"
+#include "daymark/authority/order_history.h"
 #include "daymark/authority/publisher.h"
 #include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
@@ -86,6 +87,8 @@ class OrderDesk {
   }
 
   [[nodiscard]] const CharterChain& charters() const { return charters_; }
+
+  [[nodiscard]] const OrderHistory& history() const { return history_; }
 
   /// Takes over what the records hold, and judges it anew: call it once before the first order.
   [[nodiscard]] Outcome<void> load();
@@ -236,6 +239,7 @@ class OrderDesk {
   Publisher& publisher_;
   Clock& clock_;
   CharterChain charters_;
+  OrderHistory history_;
   std::optional<UnixMillis> earliest_enrolment_;
   mutable DenialIndex denials_;
   mutable Mutex index_mutex_;

@@ -16,11 +16,8 @@ StatedPlace place_of(const order::Target& target) {
 
 /// The order that has a place; zeros where it is free.
 Outcome<Digest> holder_of(Records& records, const StreamPlace& place) {
-  DAYMARK_TRY(const order::StreamHead head, records.head(place.chip));
-  if (place.seq == 0 || place.seq > head.seq) return Digest{};
-  DAYMARK_TRY(const std::vector<StoredOrder> orders,
-              records.stream_after({place.chip, place.seq - 1}));
-  return orders.empty() ? Digest{} : orders.front().hash;
+  DAYMARK_TRY(const auto holder, records.order_at(place));
+  return holder ? holder->hash : Digest{};
 }
 
 }  // namespace

@@ -149,10 +149,9 @@ Outcome<void> find_unconfirmed_collection(Authority& authority, const order::Cha
   DAYMARK_TRY(const std::uint64_t count, records.chip_count());
   DAYMARK_TRY(const auto newest, records.chips_page({std::max<std::uint64_t>(count, 1) - 1, 1}));
   if (newest.empty()) return {};
-  DAYMARK_TRY(const auto orders, records.stream_after({newest.front().chip, 0}));
-  if (orders.empty()) return {};
-  const DatedCharter& at_enrolment =
-      authority.orders().charters().in_force(orders.front().submitted);
+  DAYMARK_TRY(const auto enrolment, records.order_at({newest.front().chip, 1}));
+  if (!enrolment) return {};
+  const DatedCharter& at_enrolment = authority.orders().charters().in_force(enrolment->submitted);
   const Result<order::Charter> then = order::parse_charter(at_enrolment.encoded);
   if (then && billing::verify_collection(setting, *then)) return {};
   out.push_back({std::string(problem_code::usage_unconfirmed),

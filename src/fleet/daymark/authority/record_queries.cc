@@ -17,8 +17,11 @@ constexpr std::string_view finding_columns =
     "SELECT hash, file, log_index, proof, logged_at FROM findings ";
 
 constexpr std::string_view batch_columns =
-    "SELECT hash, root, batches.number, leaves, slots, proof IS NOT NULL "
+    "SELECT hash, root, batches.number, leaves, slots, proof IS NOT NULL, coalesce(logged_at, 0) "
     "FROM batches JOIN orders USING(hash) ";
+
+constexpr std::string_view appeal_columns =
+    "SELECT hash, order_hash, envelope, log_index, proof, logged_at FROM appeals ";
 
 constexpr std::string_view chip_columns =
     "SELECT chip, key, slot, model, serial, released FROM chips ";
@@ -81,6 +84,7 @@ Result<IssuedBatch> read_batch(const Columns& row) {
   DAYMARK_TRY(out.place.slots, row.unsigned_integer(4));
   DAYMARK_TRY(const std::int64_t has_proof, row.integer(5));
   out.is_public = has_proof != 0;
+  DAYMARK_TRY(out.logged_at.value, row.integer(6));
   return out;
 }
 
@@ -223,6 +227,12 @@ Outcome<std::vector<StoredOrder>> RecordQueries::stream_after(const StreamPlace&
                        {chip_key(after.chip), after.seq});
 }
 
+Outcome<std::optional<StoredOrder>> RecordQueries::order_at(const StreamPlace& place) {
+  DAYMARK_TRY(auto found, select_orders("JOIN places USING(hash) WHERE chip = $1 AND seq = $2",
+                                        {chip_key(place.chip), bounded(place.seq)}));
+  return first_of(std::move(found));
+}
+
 Outcome<order::StreamHead> RecordQueries::head(const std::optional<ChipId>& chip) {
   DAYMARK_TRY(const auto found,
               list<order::StreamHead>(
@@ -232,10 +242,14 @@ Outcome<order::StreamHead> RecordQueries::head(const std::optional<ChipId>& chip
 }
 
 Outcome<std::vector<StoredAppeal>> RecordQueries::appeals(const Digest& order) {
-  return list<StoredAppeal>(
-      "SELECT hash, order_hash, envelope, log_index, proof, logged_at FROM appeals "
-      "WHERE order_hash = $1 ORDER BY number",
-      {ByteView(order)}, read_appeal_row);
+  static const std::string query =
+      std::string(appeal_columns) + "WHERE order_hash = $1 ORDER BY number";
+  return list<StoredAppeal>(query, {ByteView(order)}, read_appeal_row);
+}
+
+Outcome<std::vector<StoredAppeal>> RecordQueries::all_appeals() {
+  static const std::string query = std::string(appeal_columns) + "ORDER BY number";
+  return list<StoredAppeal>(query, {}, read_appeal_row);
 }
 
 Outcome<std::optional<StoredFinding>> RecordQueries::finding(const Digest& hash) {

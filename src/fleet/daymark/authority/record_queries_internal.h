@@ -50,6 +50,8 @@ class RecordQueries : public Records {
   Outcome<std::vector<Document>> documents_among(DocumentKind kind,
                                                  std::span<const ChipId> ids) final;
   Outcome<std::vector<Document>> documents_in(const DocumentRange& range) final;
+  Outcome<std::optional<StoredOrder>> order_at(const StreamPlace& place) final;
+  Outcome<std::vector<StoredAppeal>> all_appeals() final;
   Outcome<std::uint64_t> appeal_count() final;
 
  protected:

@@ -35,4 +35,21 @@ Outcome<std::vector<Document>> Records::documents_in(const DocumentRange& range)
   return out;
 }
 
+Outcome<std::optional<StoredOrder>> Records::order_at(const StreamPlace& place) {
+  if (place.seq == 0) return std::nullopt;
+  DAYMARK_TRY(std::vector<StoredOrder> rest, stream_after({place.chip, place.seq - 1}));
+  if (rest.empty()) return std::nullopt;
+  return std::move(rest.front());
+}
+
+Outcome<std::vector<StoredAppeal>> Records::all_appeals() {
+  DAYMARK_TRY(const std::vector<StoredOrder> all, binding_orders());
+  std::vector<StoredAppeal> out;
+  for (const StoredOrder& stored : all) {
+    DAYMARK_TRY(auto found, appeals(stored.hash));
+    std::ranges::move(found, std::back_inserter(out));
+  }
+  return out;
+}
+
 }  // namespace daymark::authority

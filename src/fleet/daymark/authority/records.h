@@ -98,6 +98,7 @@ struct IssuedBatch {
   Digest order{};  ///< hash of the licence order
   BatchPlace place;
   bool is_public = false;
+  UnixMillis logged_at = {};  ///< 0 if it is not public, or if the implementation omits the time
 };
 
 /// Asks for public batches of more than `slot` slots with numbers below `before`, newest first, at
@@ -303,6 +304,14 @@ class Records {
 
   /// Sorted by subject. The default implementation reads all documents of the kind and the chip.
   [[nodiscard]] virtual Outcome<std::vector<Document>> documents_in(const DocumentRange& range);
+
+  /// The order at a place of a stream. Places count from 1. The default implementation reads the
+  /// rest of the stream.
+  [[nodiscard]] virtual Outcome<std::optional<StoredOrder>> order_at(const StreamPlace& place);
+
+  /// The appeals against all orders. Those against one order are sorted oldest first. The default
+  /// implementation asks for the appeals of each order.
+  [[nodiscard]] virtual Outcome<std::vector<StoredAppeal>> all_appeals();
 
   /// Rises with every appeal. It is 0 if the implementation does not count them.
   [[nodiscard]] virtual Outcome<std::uint64_t> appeal_count() { return 0; }

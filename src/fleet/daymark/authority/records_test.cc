@@ -148,6 +148,31 @@ TEST_P(RecordsTest, OrdersStayInTheirSequence) {
   EXPECT_TRUE(records->stream_after({chip(3), 0})->empty());
 }
 
+TEST_P(RecordsTest, AnOrderIsFoundByItsPlace) {
+  add(9, {{{}, 1}});
+  add(3, {{chip(1), 1}});
+  add(7, {{chip(1), 2}});
+  EXPECT_EQ(records->order_at({{}, 1}).value().value().hash, order_of(9).hash);
+  EXPECT_EQ(records->order_at({chip(1), 1}).value().value().hash, order_of(3).hash);
+  EXPECT_EQ(records->order_at({chip(1), 2}).value().value().hash, order_of(7).hash);
+  for (const std::uint64_t seq : {0U, 3U})
+    EXPECT_FALSE(records->order_at({chip(1), seq}).value()) << seq;
+  EXPECT_FALSE(records->order_at({chip(2), 1}).value());
+}
+
+TEST_P(RecordsTest, ListsTheAppealsAgainstAllOrders) {
+  add(8, {});
+  add(9, {});
+  ASSERT_TRUE(records->add_appeal({Digest{3}, order_of(8).hash, {1}, {1}, "a", {50}}));
+  ASSERT_TRUE(records->add_appeal({Digest{2}, order_of(9).hash, {1}, {2}, "b", {50}}));
+  ASSERT_TRUE(records->add_appeal({Digest{1}, order_of(9).hash, {1}, {3}, "c", {50}}));
+  const std::vector<StoredAppeal> appeals = records->all_appeals().value();
+  std::string proofs;
+  for (const StoredAppeal& appeal : appeals)
+    proofs += appeal.proof;
+  EXPECT_EQ(proofs, "abc");
+}
+
 TEST_P(RecordsTest, ATakenPlaceLeavesNothingOfTheOrder) {
   add(1, {{chip(1), 1}});
   const std::vector<StreamPlace> places{{chip(2), 1}, {chip(1), 1}};

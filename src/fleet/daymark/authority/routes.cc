@@ -151,10 +151,9 @@ Outcome<HttpResponse> get_orders(Authority& authority, const RouteCall& call) {
 /// The public orders that confirm a suspension after an appeal.
 Outcome<std::vector<StoredOrder>> confirmations_of(Authority& authority, const OrderFacts& facts) {
   std::vector<StoredOrder> out;
-  if (facts.appeals.empty()) return out;
-  DAYMARK_TRY(const auto all, authority.records().orders());
-  for (const StoredOrder& order : all) {
-    if (order.publication && confirms(order, facts.appeals)) out.push_back(order);
+  for (const auto& entry : authority.orders().history().confirmations(facts.appeals)) {
+    DAYMARK_TRY(auto stored, authority.records().order(entry.parsed->order.hash));
+    if (stored) out.push_back(*std::move(stored));
   }
   return out;
 }

@@ -74,11 +74,11 @@ Outcome<Row> standing_row(const ChipRecord& chip, ByteView stored,
 
 /// A chip that another fleet transferred has no enrolment here.
 Outcome<Row> enrolment_row(Authority& authority, const ChipRecord& chip) {
-  DAYMARK_TRY(const auto stream, authority.records().stream_after({chip.chip, 0}));
-  if (stream.empty() || stream.front().kind != order::OrderKind::enrol) {
+  DAYMARK_TRY(const auto first, authority.records().order_at({chip.chip, 1}));
+  if (!first || first->kind != order::OrderKind::enrol) {
     return cbor::encode([](cbor::Writer& writer) { writer.put_null(); });
   }
-  DAYMARK_TRY(const HandedOrder enrolment, authority.orders().handed(stream.front()));
+  DAYMARK_TRY(const HandedOrder enrolment, authority.orders().handed(*first));
   return cbor::encode([&](cbor::Writer& writer) { put_message(writer, enrolment); });
 }
 

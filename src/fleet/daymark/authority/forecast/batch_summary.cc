@@ -37,6 +37,21 @@ LeafContent content_of_entry(const StoredEntry& entry) {
   return out;
 }
 
+std::optional<BatchSummary> parse_stored_summary(ByteView rest) {
+  if (rest.size() % sizeof(StoredEntry) != 0) return std::nullopt;
+  BatchSummary out;
+  while (!rest.empty()) {
+    StoredEntry entry{};
+    for (std::uint64_t& number : entry) {
+      number = get_big_endian<std::uint64_t>(rest.first<8>());
+      rest = rest.subspan(8);
+    }
+    out.emplace_hint(out.end(), entry[0], content_of_entry(entry));
+  }
+  if (!out.contains(0)) return std::nullopt;
+  return out;
+}
+
 Document summary_document(const Digest& root) {
   Document out{DocumentKind::batch_summary, {}, {root.begin(), root.end()}, {}, {}};
   std::copy_n(root.begin(), out.chip.bytes.size(), out.chip.bytes.begin());
@@ -85,20 +100,22 @@ Outcome<void> store_summary(Records& records, const Digest& root, const BatchSum
 }
 
 Outcome<std::optional<BatchSummary>> load_summary(Records& records, const Digest& root) {
-  const Document wanted = summary_document(root);
-  DAYMARK_TRY(const std::vector<Document> stored, records.documents(wanted.kind, wanted.chip));
-  const auto found = std::ranges::find(stored, wanted.subject, &Document::subject);
-  if (found == stored.end() || found->body.size() % sizeof(StoredEntry) != 0) return std::nullopt;
-  BatchSummary out;
-  for (ByteView rest = found->body; !rest.empty();) {
-    StoredEntry entry{};
-    for (std::uint64_t& number : entry) {
-      number = get_big_endian<std::uint64_t>(rest.first<8>());
-      rest = rest.subspan(8);
-    }
-    out.emplace_hint(out.end(), entry[0], content_of_entry(entry));
+  DAYMARK_TRY(SummariesByRoot found, load_summaries(records, {root}));
+  return std::move(found.at(root));
+}
+
+Outcome<SummariesByRoot> load_summaries(Records& records, const std::set<Digest>& roots) {
+  std::vector<ChipId> keys;
+  keys.reserve(roots.size());
+  for (const Digest& root : roots)
+    keys.push_back(summary_document(root).chip);
+  DAYMARK_TRY(const auto stored, records.documents_among(DocumentKind::batch_summary, keys));
+  SummariesByRoot out;
+  for (const Digest& root : roots) {
+    const auto is_it = [&](const Document& one) { return equal(one.subject, root); };
+    const auto found = std::ranges::find_if(stored, is_it);
+    out[root] = found == stored.end() ? std::nullopt : parse_stored_summary(found->body);
   }
-  if (!out.contains(0)) return std::nullopt;
   return out;
 }
 

@@ -3,6 +3,7 @@
 
 #include <map>
 #include <optional>
+#include <set>
 #include <variant>
 
 #include "daymark/authority/records.h"
@@ -34,6 +35,8 @@ class BatchSummaryBuilder {
   std::uint64_t next_slot_ = 0;
 };
 
+using SummariesByRoot = std::map<Digest, std::optional<BatchSummary>>;
+
 // The records keep a summary as long as the archive keeps the leaves, from which it can be built
 // again. Errors: errc::store_*.
 
@@ -42,6 +45,9 @@ class BatchSummaryBuilder {
 /// Returns nothing if the summary is missing or unreadable.
 [[nodiscard]] Outcome<std::optional<BatchSummary>> load_summary(Records& records,
                                                                 const Digest& root);
+/// Does the same for several roots in one query. The result has an entry for each root.
+[[nodiscard]] Outcome<SummariesByRoot> load_summaries(Records& records,
+                                                      const std::set<Digest>& roots);
 [[nodiscard]] Outcome<void> remove_summary(Records& records, const Digest& root);
 
 }  // namespace daymark::authority::forecast

@@ -31,30 +31,37 @@ struct FleetHistory {
   RecentBatches batches;
 };
 
-Outcome<void> add_order(FleetHistory& fleet, Records& records, const OrderEvent& order) {
-  DAYMARK_TRY(const std::vector<HeldChip> chips, records.chips_among(order.chips));
+Outcome<void> add_orders(FleetHistory& fleet, Records& records, std::vector<OrderEvent> orders) {
+  std::map<ChipId, std::set<std::size_t>> positions;
+  for (OrderEvent& order : orders) {
+    for (const ChipId& chip : order.chips)
+      positions[chip].insert(fleet.orders.size());
+    fleet.orders.push_back(std::move(order));
+  }
+  std::vector<ChipId> ids;
+  ids.reserve(positions.size());
+  for (const auto& [chip, unused] : positions)
+    ids.push_back(chip);
+  DAYMARK_TRY(const std::vector<HeldChip> chips, records.chips_among(ids));
   for (const HeldChip& held : chips)
-    fleet.named[held.chip.slot].insert(fleet.orders.size());
-  fleet.orders.push_back(order);
+    fleet.named[held.chip.slot].merge(positions.at(held.chip.chip));
   return {};
 }
 
-Outcome<FleetHistory> read_orders(const Sources& sources) {
-  const std::vector<Byte>& first = sources.charters.links().front()->charter.encoded;
+Outcome<FleetHistory> read_orders(const Sources& sources, const LogEntries& log) {
+  const std::vector<Byte>& first = sources.orders.charters().links().front()->charter.encoded;
   DAYMARK_TRY(const order::Charter first_charter, about(order::parse_charter(first), "charter"));
-  DAYMARK_TRY(
-      const order::Charter charter,
-      about(order::parse_charter(sources.charters.in_force(sources.now).encoded), "charter"));
+  DAYMARK_TRY(const order::Charter charter,
+              about(order::parse_charter(sources.orders.charters().in_force(sources.now).encoded),
+                    "charter"));
   FleetHistory out{rules_of(first_charter), rules_of(charter), sources.now, {}, {}, {}};
-  DAYMARK_TRY(const std::vector<OrderEvent> events,
-              logged_events(sources.records, sources.charters));
-  for (const OrderEvent& event : events)
-    DAYMARK_CHECK(add_order(out, sources.records, event));
+  DAYMARK_TRY(std::vector<OrderEvent> events, logged_events(log));
+  DAYMARK_CHECK(add_orders(out, sources.records, std::move(events)));
   return out;
 }
 
-Outcome<FleetHistory> read_orders_and_batches(const Sources& sources) {
-  DAYMARK_TRY(FleetHistory out, read_orders(sources));
+Outcome<FleetHistory> read_orders_and_batches(const Sources& sources, const LogEntries& log) {
+  DAYMARK_TRY(FleetHistory out, read_orders(sources, log));
   DAYMARK_TRY(out.batches, sources.batches.recent(out.rules));
   return out;
 }
@@ -140,11 +147,10 @@ void add_leaves(History& history, const FleetHistory& fleet, const ForecastGpu& 
 Outcome<ForecastGpu> gpu_in_slot(Records& records, std::uint64_t slot) {
   DAYMARK_TRY(const std::vector<ChipRecord> found, records.chips_page({slot, 1}));
   if (found.empty()) return ForecastGpu{slot, {}, {}};
-  DAYMARK_TRY(const std::vector<StoredOrder> own, records.stream_after({found.front().chip, 0}));
-  const bool is_enrolled_here =
-      !own.empty() && own.front().kind == order::OrderKind::enrol && own.front().publication;
-  return ForecastGpu{
-      slot, is_enrolled_here ? own.front().publication->logged_at : UnixMillis{}, {}};
+  DAYMARK_TRY(const auto first, records.order_at({found.front().chip, 1}));
+  if (!first || first->kind != order::OrderKind::enrol || !first->publication)
+    return ForecastGpu{slot, {}, {}};
+  return ForecastGpu{slot, first->publication->logged_at, {}};
 }
 
 History history_of(const FleetHistory& fleet, const ForecastGpu& gpu, UnixMillis end) {
@@ -213,15 +219,15 @@ std::vector<GpuGroup> groups_of(const FleetHistory& before, const FleetHistory& 
   return out;
 }
 
-Outcome<FleetHistory> with_order(FleetHistory fleet, const Sources& sources,
+Outcome<FleetHistory> with_order(FleetHistory fleet, const Sources& sources, const LogEntries& log,
                                  const ParsedFile& order) {
   if (order.order.kind == order::OrderKind::license) {
     DAYMARK_TRY(BatchSummary summary, sources.batches.read(order.order.batch_root));
     fleet.batches.oldest_first.push_back(
         {sources.now, std::make_shared<BatchSummary>(std::move(summary)), {}});
   }
-  DAYMARK_TRY(const auto event, event_of(sources.records, order, sources.now));
-  if (event) DAYMARK_CHECK(add_order(fleet, sources.records, *event));
+  DAYMARK_TRY(const auto event, event_of(log, order, sources.now));
+  if (event) DAYMARK_CHECK(add_orders(fleet, sources.records, {*event}));
   return fleet;
 }
 
@@ -276,24 +282,27 @@ bool has_consequences(order::OrderKind kind) {
 }
 
 Outcome<Forecast> consequences_of(const Sources& sources, const ParsedFile& order) {
-  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources));
-  DAYMARK_TRY(const FleetHistory after, with_order(before, sources, order));
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(sources.records, sources.orders));
+  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources, log));
+  DAYMARK_TRY(const FleetHistory after, with_order(before, sources, log, order));
   return differences(sources, before, after);
 }
 
 Outcome<Forecast> consequences_of(const Sources& sources, const order::Finding& finding) {
-  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources));
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(sources.records, sources.orders));
+  DAYMARK_TRY(const FleetHistory before, read_orders_and_batches(sources, log));
   if (!finding.decision.denies) return Forecast{};
   const entitlement::Finding denial{number_of(finding.hash)};
   OrderEvent event{{denial, sources.now, sources.now, finding.decision.decided, {}}, {}};
   if (finding.notice.chip) event.chips = {*finding.notice.chip};
   FleetHistory after = before;
-  DAYMARK_CHECK(add_order(after, sources.records, event));
+  DAYMARK_CHECK(add_orders(after, sources.records, {event}));
   return differences(sources, before, after);
 }
 
 Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
-  DAYMARK_TRY(const FleetHistory fleet, read_orders_and_batches(sources));
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(sources.records, sources.orders));
+  DAYMARK_TRY(const FleetHistory fleet, read_orders_and_batches(sources, log));
   const UnixMillis end = horizon_of(fleet);
   DAYMARK_TRY(ForecastGpu gpu, gpu_in_slot(sources.records, chip.slot));
   // Every batch has a leaf for the GPU, but it takes only one for each of its requests.
@@ -312,18 +321,18 @@ Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
 }
 
 Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order) {
-  DAYMARK_TRY(const std::string reason,
-              wrong_reference(sources.records, sources.charters, order, sources.now));
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(sources.records, sources.orders));
+  DAYMARK_TRY(const std::string reason, wrong_reference(log, order, sources.now));
   if (!reason.empty()) return refuse(errc::authority_order_ineffective, "order", reason);
   if (order.order.is_confirmation() || order.order.kind == order::OrderKind::amend) return {};
-  DAYMARK_TRY(FleetHistory logged, read_orders(sources));
-  DAYMARK_TRY(FleetHistory fleet, with_order(std::move(logged), sources, order));
+  DAYMARK_TRY(FleetHistory logged, read_orders(sources, log));
+  DAYMARK_TRY(FleetHistory fleet, with_order(std::move(logged), sources, log, order));
   DAYMARK_TRY(const bool is_effective, is_ever_in_force(sources.records, fleet, order.order));
   if (is_effective) return {};
-  if (const DatedCharter* const next = sources.charters.waiting(sources.now)) {
+  if (const DatedCharter* const next = sources.orders.charters().waiting(sources.now)) {
     for (auto& [event, chips] : fleet.orders) {
       const bool waits = std::holds_alternative<entitlement::Amendment>(event.what) &&
-                         event.logged >= sources.charters.in_force(sources.now).from;
+                         event.logged >= sources.orders.charters().in_force(sources.now).from;
       if (waits) event.not_before = entitlement::never;
     }
     DAYMARK_TRY(const bool is_ended, is_ever_in_force(sources.records, fleet, order.order));

@@ -7,9 +7,8 @@
 
 #include <vector>
 
-#include "daymark/authority/charter_chain.h"
 #include "daymark/authority/forecast/recent_batches.h"
-#include "daymark/authority/order_check.h"
+#include "daymark/authority/order_desk.h"
 #include "daymark/entitlement/changes.h"
 #include "daymark/order/finding.h"
 
@@ -19,7 +18,7 @@ namespace daymark::authority::forecast {
 struct Sources {
   Records& records;
   BatchSummaries& batches;
-  const CharterChain& charters;
+  const OrderDesk& orders;
   UnixMillis now;
 };
 

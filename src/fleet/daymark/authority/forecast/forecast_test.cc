@@ -1,7 +1,9 @@
 #include "daymark/authority/forecast/forecast.h"
 
 #include <gtest/gtest.h>
+#include <sqlite3.h>
 
+#include "daymark/authority/appeal_desk.h"
 #include "daymark/authority/batch_terms.h"
 #include "daymark/authority/chip_testing.h"
 
@@ -52,7 +54,7 @@ class ForecastTest : public ::testing::Test {
                               days(10));
   }
 
-  Sources sources() { return {*office.records, batches, office.desk->charters(), world.now}; }
+  Sources sources() { return {*office.records, batches, *office.desk, world.now}; }
 
   static std::unique_ptr<ParsedFile> parsed(const order::OrderFile& file) {
     return parse_file(order::print_order_file(file)).value();
@@ -151,7 +153,7 @@ TEST_F(ForecastTest, OnlyAGpuThatServedTheFleetsSuspensionsHasUsedUpItsDays) {
 TEST_F(ForecastTest, BatchesThatWereNotReadYetAreReportedAndReadByTheNextCall) {
   license_for_days(8, {8, 8, 8, 8});
   BatchSummaries slow(*office.records, office.archive, 20);
-  const Sources limited{*office.records, slow, office.desk->charters(), world.now};
+  const Sources limited{*office.records, slow, *office.desk, world.now};
   const auto order = parsed(suspension(0));
   EXPECT_FALSE(consequences_of(limited, *order)->is_complete);
   EXPECT_TRUE(consequences_of(limited, *order)->is_complete);
@@ -169,9 +171,92 @@ TEST_F(ForecastTest, AStoredSummaryMakesReadingTheLeavesUnnecessary) {
   }
   BatchSummaries restarted(*office.records, office.archive, 0);
   const auto forecast =
-      consequences_of({*office.records, restarted, office.desk->charters(), world.now}, *order);
+      consequences_of({*office.records, restarted, *office.desk, world.now}, *order);
   EXPECT_TRUE(forecast.value().is_complete);
   EXPECT_EQ(lines(forecast), from_leaves);
+}
+
+TEST_F(ForecastTest, ARestartedAuthorityKnowsOfAppealsAndConfirmations) {
+  license_for_days(4, {8, 8, 8, 8});
+  const order::OrderFile stop = world.suspend_fleet(days(12));
+  submit(stop);
+  const auto future = [&] {
+    OrderDesk restarted(*office.records, office.archive, *office.publisher, office.clock,
+                        world.encoded_charter());
+    EXPECT_TRUE(restarted.load());
+    const ChipRecord gpu = *office.records->chip(chips[0].id).value();
+    Lines out = lines(future_of({*office.records, batches, restarted, world.now}, gpu));
+    EXPECT_EQ(out, lines(future_of(sources(), gpu)));
+    return out;
+  };
+  const Lines whole{"7 work limited>suspended x1", "19 work suspended>limited x1"};
+  EXPECT_EQ(future(), whole);
+  const auto appeal =
+      AppealDesk(*office.records, *office.publisher, *office.desk)
+          .submit(order::make_appeal(
+              {world.charter().fleet, parsed(stop)->order.hash, world.now, "unfounded"},
+              world.party("owner").key.sign));
+  EXPECT_NE(future(), whole);
+  world.now = world.now + seconds(5);
+  submit(world.confirm({}, appeal.value().hash));
+  EXPECT_EQ(future(), whole);
+}
+
+/// Counts the statements and rows of the SQLite connections that are opened while it exists.
+class SqliteTraffic {
+ public:
+  SqliteTraffic() { sqlite3_auto_extension(entry_point()); }
+
+  SqliteTraffic(const SqliteTraffic&) = delete;
+  SqliteTraffic& operator=(const SqliteTraffic&) = delete;
+
+  ~SqliteTraffic() { sqlite3_cancel_auto_extension(entry_point()); }
+
+  static std::uint64_t& count() {
+    static std::uint64_t statements_and_rows = 0;
+    return statements_and_rows;
+  }
+
+ private:
+  using EntryPoint = void (*)();
+
+  static int trace(sqlite3* database, char** /*error*/, const sqlite3_api_routines* /*api*/) {
+    const auto add = [](unsigned, void*, void*, void*) {
+      ++count();
+      return 0;
+    };
+    return sqlite3_trace_v2(database, SQLITE_TRACE_STMT | SQLITE_TRACE_ROW, add, nullptr);
+  }
+
+  static EntryPoint entry_point() {
+    // NOLINTNEXTLINE(cppcoreguidelines-pro-type-reinterpret-cast): SQLite casts it back.
+    return reinterpret_cast<EntryPoint>(&trace);
+  }
+};
+
+class ForecastTraffic : public SqliteTraffic, public ForecastTest {};
+
+TEST_F(ForecastTraffic, DoesNotGrowWithTheNumberOfOrders) {
+  license_for_days(4, {8, 8, 8, 8});
+  const auto next_suspension = [&] {
+    world.now = world.now + seconds(1);
+    const order::StreamHead head = office.records->head(chips[0].id).value();
+    return world.suspend_chip({chips[0].id, head.seq + 1, head.hash}, days(10));
+  };
+  const auto traffic = [&] {
+    const auto order = parsed(next_suspension());
+    count() = 0;
+    EXPECT_TRUE(check_takes_effect(sources(), *order));
+    EXPECT_TRUE(consequences_of(sources(), *order));
+    return count();
+  };
+  submit(next_suspension());
+  const std::uint64_t with_batches = traffic();
+  const std::uint64_t after_one = traffic();
+  EXPECT_LT(after_one, with_batches);
+  for (int i = 0; i < 20; ++i)
+    submit(next_suspension());
+  EXPECT_EQ(traffic(), after_one);
 }
 
 TEST(BatchSummary, ReleasedGpusAddNoEntries) {

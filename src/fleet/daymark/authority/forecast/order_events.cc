@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "daymark/authority/denial_index.h"
-#include "daymark/authority/forecast/references.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority::forecast {
@@ -13,7 +12,7 @@ namespace {
 namespace model = entitlement;
 using Content = decltype(model::Event::what);
 
-Outcome<Content> scoped_content(Records& records, const ParsedFile& parsed,
+Outcome<Content> scoped_content(const LogEntries& log, const ParsedFile& parsed,
                                 std::vector<ChipId>& chips) {
   const order::Order& order = parsed.order;
   DAYMARK_TRY(const auto content, about(order::parse_scope(parsed.file.content), "order"));
@@ -23,7 +22,7 @@ Outcome<Content> scoped_content(Records& records, const ParsedFile& parsed,
   if (order.is_restoration()) return model::Restoration{};
   if (order.kind == order::OrderKind::resume) return model::Resume{scope};
   if (!order.is_confirmation()) return model::Suspension{number_of(order.hash), scope, order.until};
-  DAYMARK_TRY(const auto appealed, find_appealed(records, content.appeal));
+  const auto appealed = log.find_appealed(content.appeal);
   // An earlier version accepted a confirmation with another scope than its suspension's.
   const bool counts = appealed && appealed->suspension->order.stream() == order.stream();
   return model::Confirmation{counts ? number_of(appealed->suspension->order.hash) : 0};
@@ -61,21 +60,19 @@ Outcome<void> add_findings(Records& records, const CharterChain& charters,
 }
 
 /// A GPU learns of an appeal no sooner than of its suspension.
-Outcome<void> add_appeals(Records& records, const Digest& hash, const OrderEvent& suspension,
-                          std::vector<OrderEvent>& out) {
-  DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(hash));
-  for (const StoredAppeal& appeal : appeals) {
+void add_appeals(const LogEntries& log, const Digest& hash, const OrderEvent& suspension,
+                 std::vector<OrderEvent>& out) {
+  for (const StoredAppeal& appeal : log.appeals_against(hash)) {
     const UnixMillis received = std::max(appeal.logged_at, suspension.event.received);
     out.push_back(
         {{model::Appeal{number_of(hash)}, received, appeal.logged_at, {}, {}}, suspension.chips});
   }
-  return {};
 }
 
 /// What enrolments carried from earlier chip IDs, as if it had been logged in time for its start.
-Outcome<void> add_carried(Records& records, const CharterChain& charters,
-                          std::vector<OrderEvent>& out) {
-  DAYMARK_TRY(const auto documents, records.documents_of_all(DocumentKind::carried));
+Outcome<void> add_carried(const LogEntries& log, std::vector<OrderEvent>& out) {
+  const CharterChain& charters = log.orders().charters();
+  DAYMARK_TRY(const auto documents, log.records().documents_of_all(DocumentKind::carried));
   for (const Document& document : documents) {
     order::CarriedList list;
     DAYMARK_CHECK(about(order::parse_carried_into(document.body, list), "enrolment"));
@@ -89,7 +86,7 @@ Outcome<void> add_carried(Records& records, const CharterChain& charters,
       out.push_back({{content, document.received, logged, std::min(logged, one.issued), one.from},
                      {document.chip}});
       const bool is_confirmed = one.appeal_deadline == one.until;
-      if (!is_confirmed) DAYMARK_CHECK(add_appeals(records, one.hash, OrderEvent(out.back()), out));
+      if (!is_confirmed) add_appeals(log, one.hash, OrderEvent(out.back()), out);
     }
   }
   return {};
@@ -120,7 +117,7 @@ std::uint64_t number_of(ByteView hash) {
   return out;
 }
 
-Outcome<std::optional<OrderEvent>> event_of(Records& records, const ParsedFile& parsed,
+Outcome<std::optional<OrderEvent>> event_of(const LogEntries& log, const ParsedFile& parsed,
                                             UnixMillis logged_at) {
   const order::Order& order = parsed.order;
   OrderEvent out{{{}, logged_at, logged_at, order.issued, order.not_before}, {}};
@@ -129,38 +126,34 @@ Outcome<std::optional<OrderEvent>> event_of(Records& records, const ParsedFile& 
     model::Amendment amendment{rules_of(next), {}};
     for (std::size_t at = 0; at < next.ends.size(); at += sizeof(Digest)) {
       const ByteView hash = next.ends.subspan(at, sizeof(Digest));
-      DAYMARK_TRY(const bool is_known, is_known_restriction(records, hash));
+      DAYMARK_TRY(const bool is_known, log.is_known_restriction(hash));
       if (is_known) amendment.ends.insert(number_of(hash));
     }
     out.event.what = std::move(amendment);
   } else if (order.kind == order::OrderKind::policy) {
     DAYMARK_TRY(out.event.what, policy_content(parsed));
   } else if (order.kind == order::OrderKind::suspend || order::is_relief(order.kind)) {
-    DAYMARK_TRY(out.event.what, scoped_content(records, parsed, out.chips));
+    DAYMARK_TRY(out.event.what, scoped_content(log, parsed, out.chips));
   } else {
     return std::nullopt;
   }
   return out;
 }
 
-Outcome<std::vector<OrderEvent>> logged_events(Records& records, const CharterChain& charters) {
-  DAYMARK_TRY(const std::vector<StoredOrder> orders, records.binding_orders());
+Outcome<std::vector<OrderEvent>> logged_events(const LogEntries& log) {
   std::vector<OrderEvent> out;
-  for (const StoredOrder& stored : orders) {
+  for (const auto& [parsed, place] : log.orders().history().all()) {
+    const order::Order& order = parsed->order;
     // PROTOCOL §2.7: a resume counts before it is logged.
-    if (!stored.publication && stored.kind != order::OrderKind::resume) continue;
-    // An earlier version may have accepted an order that no GPU can read.
-    const Outcome<std::unique_ptr<ParsedFile>> parsed = parse_file(stored.file);
-    if (!parsed) continue;
-    const UnixMillis logged_at =
-        stored.publication ? stored.publication->logged_at : (*parsed)->order.issued;
-    DAYMARK_TRY(const auto event, event_of(records, **parsed, logged_at));
+    if (place == unlogged && order.kind != order::OrderKind::resume) continue;
+    const UnixMillis logged_at = place == unlogged ? order.issued : place.logged_at;
+    DAYMARK_TRY(const auto event, event_of(log, *parsed, logged_at));
     if (!event) continue;
     out.push_back(*event);
-    DAYMARK_CHECK(add_appeals(records, stored.hash, *event, out));
+    add_appeals(log, order.hash, *event, out);
   }
-  DAYMARK_CHECK(add_findings(records, charters, out));
-  DAYMARK_CHECK(add_carried(records, charters, out));
+  DAYMARK_CHECK(add_findings(log.records(), log.orders().charters(), out));
+  DAYMARK_CHECK(add_carried(log, out));
   std::ranges::stable_sort(out, {}, [](const OrderEvent& one) { return one.event.received; });
   return out;
 }

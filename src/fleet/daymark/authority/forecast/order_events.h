@@ -3,9 +3,7 @@
 
 #include <vector>
 
-#include "daymark/authority/charter_chain.h"
-#include "daymark/authority/order_check.h"
-#include "daymark/authority/records.h"
+#include "daymark/authority/forecast/log_entries.h"
 #include "daymark/entitlement/history.h"
 #include "daymark/order/leaf.h"
 
@@ -26,13 +24,12 @@ struct OrderEvent {
 
 /// The orders, appeals and findings that count, in the order in which GPUs can have received them.
 /// Errors: those of the records.
-[[nodiscard]] Outcome<std::vector<OrderEvent>> logged_events(Records& records,
-                                                             const CharterChain& charters);
+[[nodiscard]] Outcome<std::vector<OrderEvent>> logged_events(const LogEntries& log);
 
 /// The event of an order that is logged at `logged_at`. There is none for a batch, whose leaves are
 /// the events, or for the kinds that the model does not describe: enrol, firmware and transfer.
 /// Errors: those of the content's parser and of the records.
-[[nodiscard]] Outcome<std::optional<OrderEvent>> event_of(Records& records,
+[[nodiscard]] Outcome<std::optional<OrderEvent>> event_of(const LogEntries& log,
                                                           const ParsedFile& parsed,
                                                           UnixMillis logged_at);
 

@@ -19,6 +19,13 @@ Outcome<std::uint64_t> slot_of_leaf(Records& records, const BatchFacts& batch,
   return chip->slot;
 }
 
+Outcome<std::optional<UnixMillis>> logged_time_of(Records& records, const IssuedBatch& batch) {
+  if (batch.logged_at != UnixMillis{}) return batch.logged_at;
+  DAYMARK_TRY(const auto stored, records.order(batch.order));
+  if (!stored || !stored->publication) return std::nullopt;
+  return stored->publication->logged_at;
+}
+
 bool has_denial(const BatchSummary& batch) {
   return std::ranges::any_of(batch, [](const auto& entry) {
     return std::holds_alternative<entitlement::Denial>(entry.second);
@@ -69,22 +76,34 @@ Outcome<BatchSummary> BatchSummaries::read_leaves(const Digest& root) const {
   return std::move(out).finish();
 }
 
-Outcome<std::optional<LoggedBatch>> BatchSummaries::find(const IssuedBatch& batch,
-                                                         std::uint64_t& leaves_read) {
+Outcome<SummariesByRoot> BatchSummaries::read_ahead(std::span<const IssuedBatch> batches) {
+  constexpr std::size_t batches_at_once = 32;
+  std::set<Digest> roots;
+  for (const IssuedBatch& batch : batches.first(std::min(batches.size(), batches_at_once)))
+    if (!known_.contains(batch.place.number)) roots.insert(batch.place.root);
+  return load_summaries(records_, roots);
+}
+
+Outcome<std::optional<LoggedBatch>> BatchSummaries::find(std::span<const IssuedBatch> batches,
+                                                         Reading& reading) {
+  const IssuedBatch& batch = batches.front();
   if (const auto known = known_.find(batch.place.number); known != known_.end())
     return known->second;
-  DAYMARK_TRY(const auto stored, records_.order(batch.order));
-  if (!stored || !stored->publication) return std::nullopt;
-  DAYMARK_TRY(auto summary, load_summary(records_, batch.place.root));
+  DAYMARK_TRY(const std::optional<UnixMillis> logged_at, logged_time_of(records_, batch));
+  if (!logged_at) return std::nullopt;
+  if (!reading.stored.contains(batch.place.root)) {
+    DAYMARK_TRY(reading.stored, read_ahead(batches));
+  }
+  std::optional<BatchSummary> summary =
+      std::move(reading.stored.extract(batch.place.root).mapped());
   if (!summary) {
     DAYMARK_TRY(const auto archived, archive_.find(batch.place.root));
-    if (!archived || leaves_read >= leaves_per_call_) return std::nullopt;
-    leaves_read += batch.place.leaves;
+    if (!archived || reading.leaves >= leaves_per_call_) return std::nullopt;
+    reading.leaves += batch.place.leaves;
     DAYMARK_TRY(summary, read_leaves(batch.place.root));
   }
-  return known_[batch.place.number] = {stored->publication->logged_at,
-                                       std::make_shared<BatchSummary>(*std::move(summary)),
-                                       batch.place};
+  return known_[batch.place.number] = {
+             *logged_at, std::make_shared<BatchSummary>(*std::move(summary)), batch.place};
 }
 
 Outcome<RecentBatches> BatchSummaries::recent(const entitlement::Rules& rules) {
@@ -93,16 +112,16 @@ Outcome<RecentBatches> BatchSummaries::recent(const entitlement::Rules& rules) {
   DAYMARK_TRY(const auto newest_first, records_.batches({.limit = batches_max}));
   RecentBatches out;
   std::vector<LoggedBatch>& found = out.oldest_first;
-  std::uint64_t leaves_read = 0;
-  for (const IssuedBatch& batch : newest_first) {
+  Reading reading;
+  for (std::span rest(newest_first); !rest.empty(); rest = rest.subspan(1)) {
     out.has_earlier =
         !found.empty() && found.front().logged_at - found.back().logged_at >
                               span_that_matters(rules, has_denial(*found.back().summary));
     if (out.has_earlier) {
-      known_.erase(known_.begin(), known_.upper_bound(batch.place.number));
+      known_.erase(known_.begin(), known_.upper_bound(rest.front().place.number));
       break;
     }
-    DAYMARK_TRY(auto logged, find(batch, leaves_read));
+    DAYMARK_TRY(auto logged, find(rest, reading));
     if (!logged) {
       out.has_earlier = true;
       out.is_complete = false;

@@ -45,10 +45,19 @@ class BatchSummaries {
   [[nodiscard]] Outcome<BatchSummary> read(const Digest& root) const;
 
  private:
+  /// What one call of `recent` has read so far.
+  struct Reading {
+    std::uint64_t leaves = 0;
+    SummariesByRoot stored;
+  };
+
   [[nodiscard]] Outcome<BatchSummary> read_leaves(const Digest& root) const;
-  [[nodiscard]] Outcome<std::optional<LoggedBatch>> find(const IssuedBatch& batch,
-                                                         std::uint64_t& leaves_read)
+  /// Loads the stored summaries of the first few batches that are not known yet.
+  [[nodiscard]] Outcome<SummariesByRoot> read_ahead(std::span<const IssuedBatch> batches)
       DAYMARK_REQUIRES(mutex_);
+  /// Returns the first of `batches`.
+  [[nodiscard]] Outcome<std::optional<LoggedBatch>> find(std::span<const IssuedBatch> batches,
+                                                         Reading& reading) DAYMARK_REQUIRES(mutex_);
 
   Mutex mutex_;
   Records& records_;

@@ -28,12 +28,13 @@ Outcome<bool> applies_to(Records& records, const ParsedFile& suspension, const C
   return false;
 }
 
-Outcome<std::string> wrong_confirmation(Records& records, const CharterChain& charters,
-                                        const ParsedFile& parsed, UnixMillis now) {
+Outcome<std::string> wrong_confirmation(const LogEntries& log, const ParsedFile& parsed,
+                                        UnixMillis now) {
   DAYMARK_TRY(const auto scope, about(order::parse_scope(parsed.file.content), "order"));
-  DAYMARK_TRY(const auto appealed, find_appealed(records, scope.appeal));
+  const auto appealed = log.find_appealed(scope.appeal);
   if (!appealed) return "the log has no appeal with that hash";
   const ParsedFile& suspension = *appealed->suspension;
+  const CharterChain& charters = log.orders().charters();
   DAYMARK_TRY(
       const order::Charter charter,
       about(order::parse_charter(charters.in_force(appealed->appealed_at).encoded), "charter"));
@@ -43,7 +44,7 @@ Outcome<std::string> wrong_confirmation(Records& records, const CharterChain& ch
     return scope.target_count == 0 ? "" : "the suspension is for the whole fleet, so omit --chip";
   }
   for (const order::Target& target : scope.target_list()) {
-    DAYMARK_TRY(const bool is_suspended, applies_to(records, suspension, target.chip));
+    DAYMARK_TRY(const bool is_suspended, applies_to(log.records(), suspension, target.chip));
     if (!is_suspended)
       return fmt::format("the suspension is not for the GPU {}", to_hex(target.chip.view()));
   }
@@ -52,11 +53,11 @@ Outcome<std::string> wrong_confirmation(Records& records, const CharterChain& ch
                      to_hex(suspension.order.hash));
 }
 
-Outcome<std::string> wrong_ending(Records& records, const ParsedFile& amendment) {
+Outcome<std::string> wrong_ending(const LogEntries& log, const ParsedFile& amendment) {
   DAYMARK_TRY(const auto next, about(order::parse_charter(amendment.file.content), "order"));
   for (std::size_t at = 0; at < next.ends.size(); at += sizeof(Digest)) {
     const ByteView hash = next.ends.subspan(at, sizeof(Digest));
-    DAYMARK_TRY(const bool is_known, is_known_restriction(records, hash));
+    DAYMARK_TRY(const bool is_known, log.is_known_restriction(hash));
     if (!is_known)
       return fmt::format("it ends {}, which is no suspension, policy or finding", to_hex(hash));
   }
@@ -65,34 +66,10 @@ Outcome<std::string> wrong_ending(Records& records, const ParsedFile& amendment)
 
 }  // namespace
 
-Outcome<std::optional<AppealedSuspension>> find_appealed(Records& records, ByteView appeal) {
-  DAYMARK_TRY(const std::vector<StoredOrder> orders, records.binding_orders());
-  for (const StoredOrder& stored : orders) {
-    if (stored.kind != order::OrderKind::suspend) continue;
-    DAYMARK_TRY(const std::vector<StoredAppeal> appeals, records.appeals(stored.hash));
-    const auto is_named = [&](const StoredAppeal& one) { return equal(one.hash, appeal); };
-    const auto found = std::ranges::find_if(appeals, is_named);
-    if (found == appeals.end()) continue;
-    DAYMARK_TRY(auto suspension, parse_file(stored.file));
-    return AppealedSuspension{std::move(suspension), found->logged_at};
-  }
-  return std::nullopt;
-}
-
-Outcome<bool> is_known_restriction(Records& records, ByteView hash) {
-  Digest digest{};
-  copy_bytes(hash, digest);
-  DAYMARK_TRY(const auto stored, records.order(digest));
-  if (stored)
-    return stored->kind == order::OrderKind::suspend || stored->kind == order::OrderKind::policy;
-  DAYMARK_TRY(const auto finding, records.finding(digest));
-  return finding.has_value();
-}
-
-Outcome<std::string> wrong_reference(Records& records, const CharterChain& charters,
-                                     const ParsedFile& parsed, UnixMillis now) {
-  if (parsed.order.is_confirmation()) return wrong_confirmation(records, charters, parsed, now);
-  if (parsed.order.kind == order::OrderKind::amend) return wrong_ending(records, parsed);
+Outcome<std::string> wrong_reference(const LogEntries& log, const ParsedFile& parsed,
+                                     UnixMillis now) {
+  if (parsed.order.is_confirmation()) return wrong_confirmation(log, parsed, now);
+  if (parsed.order.kind == order::OrderKind::amend) return wrong_ending(log, parsed);
   return "";
 }
 

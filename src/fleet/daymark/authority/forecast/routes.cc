@@ -16,7 +16,7 @@ using ForecastJson = nlohmann::ordered_json;
 using entitlement::Aspect;
 
 Sources sources_of(Authority& authority) {
-  return {authority.records(), authority.batch_summaries(), authority.orders().charters(),
+  return {authority.records(), authority.batch_summaries(), authority.orders(),
           authority.clock().now()};
 }
 

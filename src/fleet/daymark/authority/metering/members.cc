@@ -40,12 +40,11 @@ Outcome<Members> Members::load(Authority& authority) {
 
 Outcome<billing::Member> Members::member_of(const ChipRecord& chip, bool with_orders) const {
   billing::Member out{chip.key, {}, chip.model, {}, {}};
-  DAYMARK_TRY(const auto stream, authority_->records().stream_after({chip.chip, 0}));
-  if (!stream.empty() && stream.front().kind == order::OrderKind::enrol &&
-      stream.front().publication) {
-    out.joined = stream.front().publication->logged_at;
+  DAYMARK_TRY(const auto first, authority_->records().order_at({chip.chip, 1}));
+  if (first && first->kind == order::OrderKind::enrol && first->publication) {
+    out.joined = first->publication->logged_at;
     if (with_orders) {
-      DAYMARK_TRY(out.enrolment, provable_order(*authority_, stream.front()));
+      DAYMARK_TRY(out.enrolment, provable_order(*authority_, *first));
     }
   }
   const auto departure = departures_.find(chip.chip);

@@ -52,10 +52,9 @@ Outcome<void> SummaryIntake::check_date(const billing::SummaryHead& head) {
   if (head.until > now_ + days(1))
     return refuse(errc::ledger_interval, "usage summary", "it ends in the future");
   if (head.until + before_enrolment_max >= now_) return {};
-  DAYMARK_TRY(const auto orders, records_.stream_after({head.chip, 0}));
-  const bool is_enrolled =
-      !orders.empty() && orders.front().publication &&
-      head.until + before_enrolment_max >= orders.front().publication->logged_at;
+  DAYMARK_TRY(const auto enrolment, records_.order_at({head.chip, 1}));
+  const bool is_enrolled = enrolment && enrolment->publication &&
+                           head.until + before_enrolment_max >= enrolment->publication->logged_at;
   if (is_enrolled) return {};
   return refuse(errc::ledger_interval, "usage summary", "it ends long before the GPU's enrolment");
 }
