@@ -73,7 +73,11 @@ Outcome<std::string> fetch_first_charter(const authority::AuthorityClient& serve
                                          const std::string& fingerprint) {
   Outcome<std::string> body = server.get("/charter?hash=" + fingerprint);
   if (!body && body.error().error.code != errc::authority_not_found) return body;
-  if (body && to_hex(crypto::sha256(bytes_of(*body))) == fingerprint) return body;
+  if (!body) {
+    return refuse(errc::usage_wrong, server.url(),
+                  "This server is not a Daymark authority. Check the address and the port.");
+  }
+  if (to_hex(crypto::sha256(bytes_of(*body))) == fingerprint) return body;
   return refuse(errc::usage_wrong, server.url(),
                 "This authority has no charter with the fingerprint " + fingerprint + ".");
 }
