@@ -28,9 +28,13 @@ Outcome<Digest> order_hash_of(const std::string& text, const AuthorityAccess& ac
 /// The history of a submitted order, one line per event.
 std::string timeline_text(const nlohmann::json& order, const authority::AuthorityClient& server) {
   std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
+  const client::SubmittedOrder stated = client::parse_submitted_order(order);
+  if (stated.confirmed_order)
+    out += fmt::format("rejects the appeal against the suspension {}\n",
+                       to_hex(*stated.confirmed_order));
   if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
-  if (const auto chips = client::parse_submitted_order(order).chips; !chips.empty())
-    out += fmt::format("GPUs: {}\n", client::targets_text(&server, chips));
+  if (!stated.chips.empty())
+    out += fmt::format("GPUs: {}\n", client::targets_text(&server, stated.chips));
   for (const auto& one : order.value("changes", nlohmann::json::array())) {
     out +=
         changes_text({{one.value("member", ""), one.value("before", ""), one.value("after", "")}});
@@ -78,9 +82,9 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   Outcome<std::string> submitted = client.submit_appeal(entry);
   if (!submitted && submitted.error().error.code == errc::authority_not_found) {
-    return refuse(
-        errc::authority_not_found, options.order,
-        "no suspension has this hash; to contest a denial, run `daymark chip restore GPU`");
+    return refuse(errc::authority_not_found, options.order,
+                  "no submitted suspension has this hash; a proposal must pass before you can "
+                  "appeal, and to contest a denial, run `daymark chip restore GPU`");
   }
   DAYMARK_TRY(const std::string answer, std::move(submitted));
   DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
@@ -97,7 +101,12 @@ Outcome<Exit> show_timeline(const std::string& order, const AuthorityAccess& acc
   DAYMARK_TRY(const Digest hash, order_hash_of(order, access));
   const std::string path = "/orders/" + to_hex(hash);
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
-  DAYMARK_TRY(const std::string body, client.get(path));
+  Outcome<std::string> answer = client.get(path);
+  if (!answer && answer.error().error.code == errc::authority_not_found) {
+    return refuse(errc::authority_not_found, order,
+                  "no submitted order has this hash; for proposals, run `daymark inbox`");
+  }
+  DAYMARK_TRY(const std::string body, std::move(answer));
   DAYMARK_TRY(const nlohmann::json view, about(internal::parse_json(body), client.url() + path));
   session.print_text(body, view.is_object() ? timeline_text(view, client) : body);
   return Exit::success;

@@ -42,7 +42,11 @@ Outcome<void> AppealDesk::check_order(const Digest& hash) {
   if (!stored) return refuse(errc::authority_not_found, to_hex(hash));
   DAYMARK_TRY(const order::OrderFile file, about(order::parse_order_file(stored->file), "order"));
   DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "order"));
-  const bool suspends = parsed.kind == order::OrderKind::suspend && !parsed.is_confirmation();
+  if (parsed.is_confirmation()) {
+    return refuse(errc::authority_appeal_order, to_hex(hash),
+                  "this order confirms a suspension that has already had its appeal");
+  }
+  const bool suspends = parsed.kind == order::OrderKind::suspend;
   if (!suspends || !stored->publication) return refuse(errc::authority_appeal_order, to_hex(hash));
   return {};
 }

@@ -28,6 +28,7 @@ const std::map<std::string, std::string> rights{
     {"GET /orders/*/message", "osau"},
     {"GET /orders/*/appeals", "osau"},
     {"POST /appeals", "os"},
+    {"GET /appeals/*", "osu"},
     {"POST /findings", "os"},
     {"GET /findings", "osu"},
     {"GET /findings/*", "osu"},

@@ -304,6 +304,10 @@ class AnswersTest : public OpenApiTest {
     known["{charter}"] = to_hex(world.charter().hash);
     unknown["{charter}"] = std::string(64, '0');
     bad["{charter}"] = "xyz";
+    const auto appeal = ask("post", "/appeals", known, bodies["/appeals"]);
+    known["{appeal}"] = nlohmann::json::parse(appeal.body).value("hash", "");
+    unknown["{appeal}"] = std::string(64, '0');
+    bad["{appeal}"] = "xyz";
     const order::OrderFile proposal = world.firmware(Digest{1}, 2);
     crypto::SecretSigner key(world.party("owner").key.sign);
     bodies["/consequences"] = text(order::print_order_file(world.suspend_fleet(days(1))));

@@ -74,6 +74,24 @@ void insert_by_time(LifeEvent event, std::vector<LifeEvent>& out) {
   out.insert(later, std::move(event));
 }
 
+void add_end(const LifeFacts& facts, std::vector<LifeEvent>& out) {
+  LifeEvent end{"ends", end_of(facts), {}};
+  const UnixMillis last = facts.ends.empty() ? end.at : std::ranges::max(facts.ends);
+  const auto earlier = std::ranges::count_if(facts.ends, [&](UnixMillis at) { return at < last; });
+  if (last == UnixMillis{} && facts.stored->publication) {
+    std::erase_if(out, [](const LifeEvent& event) { return event.name == "binding"; });
+    end.at = std::min(end.at, facts.stored->publication->binds_at);
+    end.detail = "without taking effect";
+  } else {
+    if (last < end.at) end.detail = "instead of " + to_rfc3339(end.at);
+    end.at = last;
+  }
+  if (earlier != 0)
+    end.detail +=
+        fmt::format("{}earlier for {} of its GPUs", end.detail.empty() ? "" : "; ", earlier);
+  insert_by_time(std::move(end), out);
+}
+
 }  // namespace
 
 std::vector<LifeEvent> life_of(const LifeFacts& facts) {
@@ -88,8 +106,7 @@ std::vector<LifeEvent> life_of(const LifeFacts& facts) {
   }
   for (const StoredOrder& order : facts.confirmations)
     insert_by_time({"confirmed", order.publication->logged_at, to_hex(order.hash)}, out);
-  if (facts.order->until.value != 0 && !facts.order->is_restoration())
-    insert_by_time({"ends", end_of(facts), {}}, out);
+  if (facts.order->until.value != 0 && !facts.order->is_restoration()) add_end(facts, out);
   return out;
 }
 

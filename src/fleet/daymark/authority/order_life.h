@@ -31,6 +31,7 @@ struct LifeFacts {
   const StoredOrder* stored = nullptr;
   std::span<const StoredAppeal> appeals;
   std::vector<StoredOrder> confirmations;  ///< public orders that confirm it
+  std::span<const UnixMillis> ends = {};   ///< as in OrderFacts
 };
 
 /// The events, sorted by time where the times are known. Future events are dated too: a reader

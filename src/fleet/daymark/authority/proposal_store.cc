@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/errors.h"
+#include "daymark/authority/forecast/references.h"
 #include "daymark/authority/key_login.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/encode.h"
@@ -98,6 +99,11 @@ Outcome<void> ProposalStore::remove(const Digest& id) {
 Outcome<std::string> ProposalStore::overtaken(const ParsedFile& parsed,
                                               const order::Charter& charter) {
   if (parsed.order.charter != charter.hash) return "The charter has been amended since.";
+  if (parsed.order.is_confirmation()) {
+    DAYMARK_TRY(const auto log, forecast::LogEntries::read(records_, orders_));
+    DAYMARK_TRY(const std::string reason, forecast::wrong_reference(log, parsed, clock_.now()));
+    if (!reason.empty()) return "It cannot take effect: " + reason + ".";
+  }
   const Outcome<void> current = orders_.check_not_overtaken(parsed);
   if (current) return std::string();
   const Errc code = current.error().error.code;

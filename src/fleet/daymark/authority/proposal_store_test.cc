@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/authority/appeal_desk.h"
 #include "daymark/authority/authority_testing.h"
 #include "daymark/authority/postgres/records.h"
 #include "daymark/authority/postgres/session_testing.h"
@@ -102,6 +103,21 @@ TEST_F(ProposalStoreTest, OneCredentialIsBoundedUntilAProposalIsBlocked) {
   ASSERT_EQ(verdict(decline(first, "owner")), "ok");
   EXPECT_EQ(verdict(post(world.policy({}), {})), "ok");
   EXPECT_EQ(listed().proposals.size(), proposals_per_credential_max + 1);
+}
+
+TEST_F(ProposalStoreTest, AConfirmationIsClosedAtTheDeadlineOfItsAppeal) {
+  const order::OrderFile suspension = world.suspend_fleet(days(12));
+  ASSERT_EQ(verdict(post(suspension, {"maker", "regulator-a"})), "ok");
+  const auto statement =
+      order::make_appeal({world.charter().fleet, id_of(suspension), world.now, "unfounded"},
+                         world.party("owner").key.sign);
+  const StoredAppeal appeal =
+      AppealDesk(*office.records, *office.publisher, *office.desk).submit(statement).value();
+  world.now = appeal.logged_at + world.charter().bounds.appeal - hours(1);
+  ASSERT_EQ(verdict(post(world.confirm({}, appeal.hash), {"maker"})), "ok");
+  EXPECT_EQ(listed().proposals.at(0).overtaken, "");
+  world.now = world.now + hours(2);
+  EXPECT_TRUE(listed().proposals.at(0).overtaken.contains("the time for a confirmation ended"));
 }
 
 TEST_F(ProposalStoreTest, ReportsWhatHasOvertakenAProposal) {

@@ -164,6 +164,7 @@ Outcome<HttpResponse> get_order(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(facts.order, stored_order(authority, call.arguments[0]));
   DAYMARK_TRY(facts.appeals, authority.records().appeals(facts.order.hash));
   DAYMARK_TRY(facts.confirmations, confirmations_of(authority, facts));
+  DAYMARK_CHECK(forecast::add_outcome(authority, facts));
   DAYMARK_TRY(std::string text, order_view(facts, charter, &authority.orders().charters()));
   return net::json_response(200, std::move(text));
 }
@@ -181,14 +182,27 @@ Outcome<HttpResponse> get_order_appeals(Authority& authority, const RouteCall& c
   }));
 }
 
-Outcome<HttpResponse> post_appeal(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
-  DAYMARK_TRY(const StoredAppeal appeal, authority.appeals().submit(body_of(call)));
+Outcome<HttpResponse> appeal_response(Authority& authority, const StoredAppeal& appeal) {
+  const DatedCharter& then = authority.orders().charters().in_force(appeal.logged_at);
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(then.encoded), "charter"));
   return json({{"hash", to_hex(appeal.hash)},
                {"order", to_hex(appeal.order)},
                {"index", appeal.index.value},
                {"logged_at", to_rfc3339(appeal.logged_at)},
                {"term", to_rfc3339(appeal.logged_at + charter.bounds.appeal)}});
+}
+
+Outcome<HttpResponse> post_appeal(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const StoredAppeal appeal, authority.appeals().submit(body_of(call)));
+  return appeal_response(authority, appeal);
+}
+
+Outcome<HttpResponse> get_appeal(Authority& authority, const RouteCall& call) {
+  DAYMARK_TRY(const Digest hash, hex_argument<32>(call.arguments[0]));
+  DAYMARK_TRY(const std::vector<StoredAppeal> all, authority.records().all_appeals());
+  const auto found = std::ranges::find(all, hash, &StoredAppeal::hash);
+  if (found == all.end()) return refuse(errc::authority_not_found, to_hex(hash));
+  return appeal_response(authority, *found);
 }
 
 Outcome<HttpResponse> get_findings(Authority& authority, const RouteCall& call) {
@@ -451,6 +465,7 @@ constexpr auto table = std::to_array<Route>({
     {"POST", "/proposals", parties, proposing::post_proposal, order::order_file_size_max, leader},
     {"POST", "/proposals/declines", parties, proposing::post_decline, decline_size_max, leader},
     {"POST", "/appeals", parties, post_appeal, statement_max, leader},
+    {"GET", "/appeals/*", parties | readers, get_appeal},
     {"POST", "/findings", parties, findings::post_finding, order::finding_file_size_max, leader},
     {"GET", "/findings", parties | readers, get_findings},
     {"GET", "/findings/*", parties | readers, findings::get_finding},

@@ -214,6 +214,7 @@ Outcome<std::string> order_view(const OrderFacts& facts, const order::Charter& c
   out["appeals"] = OrderedJson::array();
   for (const StoredAppeal& appeal : facts.appeals)
     out["appeals"].push_back(appeal_json(appeal, charter));
+  if (facts.confirmed_order) out["confirmed_order"] = to_hex(*facts.confirmed_order);
   order::Charter named = charter_named_by(parsed, charter, chain);
   if (parsed.kind == order::OrderKind::amend && named.hash == parsed.charter)
     out["changes"] = amendment_changes(named, file.content);
@@ -223,7 +224,8 @@ Outcome<std::string> order_view(const OrderFacts& facts, const order::Charter& c
                  .signers = {},
                  .stored = &facts.order,
                  .appeals = facts.appeals,
-                 .confirmations = facts.confirmations};
+                 .confirmations = facts.confirmations,
+                 .ends = facts.ends};
   for (const auto& name : out["signers"])
     life.signers += (life.signers.empty() ? "" : ", ") + name.get<std::string>();
   out["life"] = OrderedJson::array();

@@ -17,6 +17,9 @@ struct OrderFacts {
   StoredOrder order;
   std::vector<StoredAppeal> appeals;
   std::vector<StoredOrder> confirmations;
+  /// For a suspension, when it ends for each GPU, or 0 where it is never in force. It may be empty.
+  std::vector<UnixMillis> ends = {};
+  std::optional<Digest> confirmed_order = {};  ///< For a confirmation, the suspension.
 };
 
 /// Whether the order confirms a suspension that one of these appeals is against.

@@ -25,7 +25,11 @@ class Sheet {
                            : std::string(internal::deed_of(order().kind, language_)));
     write_content();
     line(phrase::hash_line, to_hex(order().hash));
-    line(phrase::issued_line, to_rfc3339(order().issued), to_rfc3339(order().expires));
+    if (charter().binds_unlogged(order().kind)) {
+      line(phrase::issued_only_line, to_rfc3339(order().issued));
+    } else {
+      line(phrase::issued_line, to_rfc3339(order().issued), to_rfc3339(order().expires));
+    }
     write_signers();
     write_binding();
     write_end();

@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "daymark/authority/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
@@ -101,6 +102,18 @@ Outcome<order::DraftTimes> order_times(const OrderRequest& request, const order:
   }
   out.until = effective + *request.duration;
   return out;
+}
+
+/// A confirmation expires at the appeal's deadline, so that every signer is told that date. An
+/// unknown appeal or a past deadline is reported when the order is reviewed or submitted.
+Outcome<void> expire_with_appeal(const authority::AuthorityClient& server, const Digest& appeal,
+                                 order::DraftTimes& times) {
+  const Outcome<nlohmann::json> answer = fetch_json(server, "/appeals/" + to_hex(appeal));
+  if (!answer && answer.error().error.code == errc::authority_not_found) return {};
+  if (!answer) return std::unexpected(answer.error());
+  const auto term = from_rfc3339(daymark::internal::text_member(*answer, "term").value_or(""));
+  if (term && *term > times.issued) times.expires = std::min(times.expires, *term);
+  return {};
 }
 
 Outcome<nlohmann::json> fetch_chip(const authority::AuthorityClient& server, const ChipId& chip) {
@@ -205,6 +218,7 @@ Outcome<order::OrderFile> draft_order(const authority::AuthorityClient& server,
   order::DraftRequest draft{
       .kind = request.kind, .times = {}, .content = content, .fleet_head = {}};
   DAYMARK_TRY(draft.times, order_times(request, charter, issue_time(health, now)));
+  if (request.appeal) DAYMARK_CHECK(expire_with_appeal(server, *request.appeal, draft.times));
   DAYMARK_TRY(draft.fleet_head, stream_head(health, "fleet_seq", "fleet_head"));
   return checked_draft(draft, charter, now, random);
 }

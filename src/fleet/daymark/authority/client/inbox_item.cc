@@ -51,8 +51,9 @@ std::string order_summary_line(const order::Order& order, ByteView content) {
   const Result<order::ScopeContent> scope = order::parse_scope(content);
   if (!has_scope || !scope) return std::string(kind);
   const std::size_t count = scope->target_count;
-  return fmt::format("{}: {} ({})", kind, count == 0 ? "the whole fleet" : gpu_count_text(count),
-                     sanitise(scope->reason));
+  return fmt::format(
+      "{}: {}{} ({})", kind, order.is_confirmation() ? "confirmation after an appeal, for " : "",
+      count == 0 ? "the whole fleet" : gpu_count_text(count), sanitise(scope->reason));
 }
 
 /// An enrolment that has expired is dropped, because the owner consents again.

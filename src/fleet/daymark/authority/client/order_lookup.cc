@@ -52,6 +52,15 @@ SubmittedOrder parse_submitted_order(const nlohmann::json& view) {
     if (is_hash_prefix(text(appeal, "hash"))) out.appeal = text(appeal, "hash");
     out.appeal_end = from_rfc3339(text(appeal, "term")).value_or(UnixMillis{});
   }
+  for (const nlohmann::json& event : view.value("life", nlohmann::json())) {
+    const std::string name = text(event, "event");
+    if (name == "confirmed") out.is_confirmed = true;
+    if (name == "binding") out.takes_effect = true;
+    if (name == "ends") out.end = from_rfc3339(text(event, "at")).value_or(UnixMillis{});
+  }
+  out.is_suspension = text(view, "kind") == "suspend" && out.end != UnixMillis{};
+  if (const auto hash = from_hex_fixed<sizeof(Digest)>(text(view, "confirmed_order")))
+    out.confirmed_order = *hash;
   return out;
 }
 

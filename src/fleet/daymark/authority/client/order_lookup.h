@@ -1,6 +1,7 @@
 // Finds submitted orders at the authority. Its answers are not verified.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -25,6 +26,11 @@ struct SubmittedOrder {
   std::vector<ChipId> chips;  ///< Empty for the whole fleet.
   std::string appeal;         ///< The hash of the appeal against it, if there is one.
   UnixMillis appeal_end;      ///< When that appeal ends the suspension, unless it is confirmed.
+  bool is_confirmed = false;
+  bool is_suspension = false;  ///< False for a confirmation.
+  bool takes_effect = false;
+  UnixMillis end;                         ///< 0 if it has none.
+  std::optional<Digest> confirmed_order;  ///< For a confirmation, the suspension.
 };
 
 /// Reads a response of GET /orders/HASH. Fields that are missing or malformed stay empty.

@@ -274,6 +274,18 @@ Outcome<bool> is_ever_in_force(Records& records, const FleetHistory& fleet,
   return enrolled < fleet.orders.back().chips.size();
 }
 
+UnixMillis end_for_gpu(const FleetHistory& fleet, const ForecastGpu& gpu,
+                       const order::Order& suspension) {
+  UnixMillis out;
+  bool was_in_force = false;
+  for (const entitlement::Step& step : entitlement_steps(history_of(fleet, gpu, suspension.until),
+                                                         suspension.issued, suspension.until)) {
+    if (was_in_force) out = step.from;
+    was_in_force = step.entitlement.orders.contains(number_of(suspension.hash));
+  }
+  return out;
+}
+
 }  // namespace
 
 bool has_consequences(order::OrderKind kind) {
@@ -316,6 +328,25 @@ Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip) {
   for (const entitlement::Change& change :
        changes_over_time(history_of(fleet, gpu, end), sources.now, end)) {
     out.changes.push_back({change, 1, {chip.slot}});
+  }
+  return out;
+}
+
+Outcome<std::vector<UnixMillis>> ends_of_suspension(const Sources& sources,
+                                                    const order::Order& suspension) {
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(sources.records, sources.orders));
+  DAYMARK_TRY(const FleetHistory fleet, read_orders(sources, log));
+  if (suspension.stream() == order::Stream::fleet)
+    return std::vector{end_for_gpu(fleet, {UINT64_MAX, {}, {}}, suspension)};
+  const auto is_it = [&](std::size_t position) {
+    const auto* one = std::get_if<entitlement::Suspension>(&fleet.orders[position].event.what);
+    return one != nullptr && one->id == number_of(suspension.hash);
+  };
+  std::vector<UnixMillis> out;
+  for (const auto& [slot, positions] : fleet.named) {
+    if (std::ranges::none_of(positions, is_it)) continue;
+    DAYMARK_TRY(const ForecastGpu gpu, gpu_in_slot(sources.records, slot));
+    out.push_back(end_for_gpu(fleet, gpu, suspension));
   }
   return out;
 }

@@ -47,6 +47,12 @@ struct Forecast {
 /// What will change for one GPU if no further order is signed. Errors: as above.
 [[nodiscard]] Outcome<Forecast> future_of(const Sources& sources, const ChipRecord& chip);
 
+/// When a logged suspension ends for each of its GPUs that this authority knows, or 0 where it is
+/// never in force. A suspension of the fleet has one entry, for a GPU without orders of its own.
+/// Errors: as above.
+[[nodiscard]] Outcome<std::vector<UnixMillis>> ends_of_suspension(const Sources& sources,
+                                                                  const order::Order& suspension);
+
 /// Checks that a suspension or policy that is logged now would be in force for some GPU at some
 /// time, and that a confirmation or an amendment has no wrong reference. Errors:
 /// errc::authority_order_ineffective with the reason; as above.

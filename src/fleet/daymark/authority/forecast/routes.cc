@@ -4,6 +4,7 @@
 
 #include "daymark/authority/errors.h"
 #include "daymark/authority/forecast/forecast.h"
+#include "daymark/authority/forecast/log_entries.h"
 #include "daymark/authority/routes_chips.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/check_order.h"
@@ -133,6 +134,20 @@ Outcome<net::HttpResponse> future_response(Authority& authority, const ChipId& c
   DAYMARK_TRY(const Forecast forecast, future_of(sources_of(authority), record));
   DAYMARK_TRY(const ForecastJson out, forecast_json(authority, forecast));
   return net::json_response(200, out.dump());
+}
+
+Outcome<void> add_outcome(Authority& authority, OrderFacts& facts) {
+  const auto parsed = authority.orders().history().find(facts.order.hash);
+  if (!parsed || parsed->order.kind != order::OrderKind::suspend) return {};
+  if (!parsed->order.is_confirmation()) {
+    DAYMARK_TRY(facts.ends, ends_of_suspension(sources_of(authority), parsed->order));
+    return {};
+  }
+  DAYMARK_TRY(const auto scope, about(order::parse_scope(parsed->file.content), "order"));
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(authority.records(), authority.orders()));
+  if (const auto appealed = log.find_appealed(scope.appeal))
+    facts.confirmed_order = appealed->suspension->order.hash;
+  return {};
 }
 
 Outcome<void> check_submitted(Authority& authority, ByteView order_file) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "daymark/authority/routes.h"
+#include "daymark/authority/views.h"
 
 namespace daymark::authority::forecast {
 
@@ -14,5 +15,8 @@ namespace daymark::authority::forecast {
 /// Refuses a new order that could never take effect (PROTOCOL §14.7). An order that is wrong in
 /// another way passes, so that OrderDesk::submit can name its fault.
 [[nodiscard]] Outcome<void> check_submitted(Authority& authority, ByteView order_file);
+
+/// Adds when a suspension really ends, or which suspension a confirmation confirms.
+[[nodiscard]] Outcome<void> add_outcome(Authority& authority, OrderFacts& facts);
 
 }  // namespace daymark::authority::forecast
