@@ -1,7 +1,7 @@
 # Whole-program tests: scripts over the real binary.
 set(programs ascend_attestation bmc driver_table ascend_node isolation catalogue chinese_audit chinese_start classify compute cli help outputs up metering host driver_process join backup alerts token_keys charters two_authorities findings kill9 full_disk log_monitor tpm_port governor_eat beacon_mesh kubernetes slurm usage_report reconcile drivers gpu_models stocktake stocktake_judge stocktake_new egress dossier fleet inventory_files device_gate seal seal_tpm models_gate serving pods supernode twin_collective twin_fleet twin_questions twin_step
   proposals production chip_operations gpu_discovery lifecycle doctor doctor_report jobs sync mixed_versions locate_fleet geofence_amendment clock
-  consequences outage third_edition usage_statement network metering_fleet watch ageing reverse_proxies)
+  consequences outage third_edition usage_statement network metering_fleet watch appeals ageing reverse_proxies)
 # A sanitizer keeps freed memory back: what its programs use says nothing. Others can't load its libraries. 128 answers take minutes,
 # and schedulers, engines and short permits don't wait for programs that start slowly.
 if(NOT DAYMARK_SANITIZE)
@@ -11,7 +11,7 @@ endif()
 # its own network namespace if the machine allows it. Otherwise they run one at a time, as those that use a system service always do.
 set(installations ascend_node chinese_start up host metering join backup alerts kubernetes usage_report reconcile fleet seal models_gate
   proposals production chip_operations gpu_discovery lifecycle doctor doctor_report jobs sync mixed_versions locate_fleet geofence_amendment clock
-  consequences outage third_edition usage_statement network metering_fleet watch ageing reverse_proxies)
+  consequences outage third_edition usage_statement network metering_fleet watch appeals ageing reverse_proxies)
 set(one_at_a_time gate_enforce slurm slurm_gate slurm_gres stocktake containers)
 execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tests/own-network true RESULT_VARIABLE shared_network ERROR_QUIET)
 if(shared_network)

@@ -90,8 +90,7 @@ eventually "the signer has its new rules" grep -qF "$work/rules.json" "$work/sig
 succeeds on node dm down
 advance_clock 8h --step 2h
 check "the appeal" alerted appeal "appealed"
-read -ra confirmation < <(sed -n 's/.*suspension of node.gpu0 ends by .* with: daymark //p' "$work/mail")
-on maker json 0 '.submitted | not' "${confirmation[@]}"
+same "requests to confirm a suspension that ends first" 0 "$(grep -c -e --confirms "$work/mail")"
 check "the denial case" alerted denial "It left its site."
 check "the silent host" alerted silent_host node
 check "the new terms" alerted licence_terms "new licence terms"

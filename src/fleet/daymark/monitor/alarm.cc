@@ -44,6 +44,7 @@ std::string order_line(const AlarmOrder& order, UnixMillis now) {
   for (const ChipId& chip : order.chips)
     out += fmt::format("  GPU {}\n", to_hex(chip.view()));
   if (!order.reason.empty()) out += fmt::format("  reason: {}\n", order.reason);
+  if (order.is_confirmation) return out + "  confirms a suspension after an appeal\n";
   if (order.binds_at.value == 0) return out;
   const Millis left = order.binds_at - now;
   const bool ahead = left.value > 0;

@@ -22,6 +22,8 @@ struct AlarmOrder {
   /// When it binds at the earliest: the log's time of an entry is known as a span, from the head
   /// before it to the first head that has it. 0 where it can't be told.
   UnixMillis binds_at;
+  UnixMillis until = {};  ///< The end that the order states, or 0.
+  bool is_confirmation = false;
 };
 
 /// One finding, worth waking somebody. `code` is the rule; `cause` what broke it, where the rule

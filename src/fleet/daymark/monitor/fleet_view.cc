@@ -212,6 +212,8 @@ std::vector<Alarm> FleetView::judge(const SeenEntry& entry, const order::SignedO
   AlarmOrder about;
   about.hash = order.hash;
   about.kind = order.kind;
+  about.until = order.until;
+  about.is_confirmation = order.is_confirmation();
   about.entry = entry.index;
   const order::Charter* const charter = charter_of(order);
   if (charter == nullptr) {

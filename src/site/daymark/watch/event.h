@@ -43,6 +43,7 @@ struct Event {
   UnixMillis deadline = {};  ///< 0 if there is none.
   std::string state = {};    ///< A condition is reported again when this changes.
   Millis delay = {};         ///< A condition is reported only once it has lasted this long.
+  UnixMillis end = {};       ///< Something that has happened stays current at least until then.
 };
 
 }  // namespace daymark::watch

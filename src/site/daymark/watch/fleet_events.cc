@@ -17,6 +17,7 @@
 #include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/charter_revision.h"
 #include "daymark/order/named.h"
+#include "daymark/order/timing.h"
 
 namespace daymark::watch {
 
@@ -34,6 +35,10 @@ std::string start_text(const monitor::AlarmOrder& order, const authority::Author
   return out;
 }
 
+std::string appeal_advice(const std::string& suspension) {
+  return ". The owner can appeal with: daymark order appeal " + suspension + " --text TEXT";
+}
+
 Event order_event(const monitor::AlarmOrder& order, const std::string& targets,
                   const authority::AuthorityClient* server) {
   const std::string hash = to_hex(order.hash);
@@ -46,31 +51,53 @@ Event order_event(const monitor::AlarmOrder& order, const std::string& targets,
     out.kind = EventKind::amendment;
     out.summary = "An amendment of the charter is in the log.";
   }
-  out.summary += start_text(order, server);
+  if (order.is_confirmation) {
+    out.summary = fmt::format(
+        "The parties have rejected an appeal, and the suspension of {} stands.", targets);
+  } else {
+    out.summary += start_text(order, server);
+  }
   if (!order.reason.empty()) out.summary += " Reason: " + order.reason;
-  if (order.kind == order::OrderKind::suspend)
-    out.action += ". The owner can appeal with: daymark order appeal " + hash + " --text TEXT";
+  if (order.kind == order::OrderKind::suspend && !order.is_confirmation) {
+    out.action += appeal_advice(hash);
+    out.end = order.until;
+  }
   return out;
 }
 
 /// The alarm's detail is "order HASH: TEXT".
-Event appeal_event(const monitor::Alarm& alarm, const authority::AuthorityClient* server) {
+Event appeal_event(const monitor::Alarm& alarm) {
   const std::string order = alarm.detail.substr(alarm.detail.find(' ') + 1, 2 * sizeof(Digest));
-  Event out{EventKind::appeal, order,
-            fmt::format("{} It concerns {}", sentence(alarm.code), alarm.detail),
-            "For the details, run: daymark order show " + order};
-  const auto hash = from_hex_fixed<sizeof(Digest)>(order);
-  if (server == nullptr || !hash) return out;
-  const auto stated = client::fetch_submitted_order(*server, *hash);
-  if (!stated || stated->appeal.empty()) return out;
-  out.deadline = stated->appeal_end;
-  out.action = fmt::format(
+  return {EventKind::appeal, order,
+          fmt::format("{} It concerns {}", sentence(alarm.code), alarm.detail),
+          "For the details, run: daymark order show " + order};
+}
+
+/// Whether the appeal will end the suspension unless the parties act.
+bool awaits_confirmation(const client::SubmittedOrder& stated, UnixMillis now) {
+  return !stated.appeal.empty() && !stated.is_confirmed && now < stated.end &&
+         stated.end == stated.appeal_end;
+}
+
+std::string confirmation_advice(const client::SubmittedOrder& stated,
+                                const authority::AuthorityClient& server) {
+  std::string out = fmt::format(
       "The suspension of {} ends by {}, unless the parties confirm it with: daymark order draft "
       "suspend --propose --reason TEXT --confirms {}",
-      client::targets_text(server, stated->chips), to_rfc3339(out.deadline), stated->appeal);
-  for (const ChipId& chip : stated->chips)
-    out.action += " --chip " + to_hex(chip.view());
+      client::targets_text(&server, stated.chips), to_rfc3339(stated.appeal_end), stated.appeal);
+  for (const ChipId& chip : stated.chips)
+    out += " --chip " + to_hex(chip.view());
   return out;
+}
+
+std::string suspension_state(const client::SubmittedOrder& stated, UnixMillis now) {
+  const std::string end =
+      stated.takes_effect
+          ? fmt::format("{} at {}", now < stated.end ? "ends" : "ended", to_rfc3339(stated.end))
+          : "never takes effect";
+  return fmt::format("The authority states that the {}suspension {}{}.",
+                     stated.is_confirmed ? "confirmed " : "", end,
+                     awaits_confirmation(stated, now) ? ", unless the appeal is rejected" : "");
 }
 
 std::string amendment_text(ByteView content, const order::Charter& charter) {
@@ -96,7 +123,8 @@ Event proposal_event(const client::InboxItem& item, const order::OrderFile& file
     std::ranges::transform(*targets, std::back_inserter(chips), &order::Target::chip);
   if (!chips.empty())
     out.summary += fmt::format(" It concerns {}.", client::targets_text(&server, chips));
-  if (const auto order = order::parse_order(file.payload)) out.deadline = order->expires;
+  if (const auto order = order::parse_order(file.payload))
+    out.deadline = order::timing_of(*order, charter, order->issued).deadline;
   out.action = fmt::format("It needs {} before {}. For the details, run: daymark inbox show {}",
                            item.needed, to_rfc3339(out.deadline), id);
   if (is_mine) out.action += ". To sign it, run: daymark inbox sign " + id;
@@ -141,12 +169,33 @@ Event event_of(const monitor::Alarm& alarm, const authority::AuthorityClient* se
     return order_event(*alarm.order, client::targets_text(server, alarm.order->chips), server);
   if (alarm.order && alarm.code == errc::monitor_sealed)
     return order_event(*alarm.order, alarm.detail + ", whose names are encrypted,", server);
-  if (alarm.code == errc::monitor_appeal) return appeal_event(alarm, server);
+  if (alarm.code == errc::monitor_appeal) return appeal_event(alarm);
   Event out{EventKind::log, fmt::format("{} {}", entry_of(alarm.code).name, alarm.subject),
             describe(Failure(alarm.code, alarm.subject, alarm.detail)),
             "Keep the watcher's directory as evidence, and tell the other parties."};
   if (alarm.cause) out.summary += " " + std::string(sentence(*alarm.cause));
   return out;
+}
+
+bool follow_suspension(Event& event, const authority::AuthorityClient& server, UnixMillis now) {
+  const auto hash = from_hex_fixed<sizeof(Digest)>(event.subject);
+  const bool is_appeal = event.kind == EventKind::appeal;
+  if (!hash || (!is_appeal && event.kind != EventKind::restriction)) return false;
+  auto stated = client::fetch_submitted_order(server, *hash);
+  const Digest suspension = stated ? stated->confirmed_order.value_or(*hash) : *hash;
+  if (suspension != *hash) stated = client::fetch_submitted_order(server, suspension);
+  if (!stated || !stated->is_suspension) return false;
+  event.action = fmt::format("{} For the details, run: daymark order show {}",
+                             suspension_state(*stated, now), to_hex(suspension));
+  if (is_appeal) {
+    event.deadline = stated->appeal_end;
+    if (awaits_confirmation(*stated, now)) event.action = confirmation_advice(*stated, server);
+    return true;
+  }
+  event.end = stated->end;
+  if (stated->appeal.empty() && stated->takes_effect && now < stated->end)
+    event.action += appeal_advice(event.subject);
+  return true;
 }
 
 std::string proposal_outcome(const authority::AuthorityClient& server, const std::string& id) {

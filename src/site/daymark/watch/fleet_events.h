@@ -17,6 +17,11 @@ inline constexpr Millis failure_patience = minutes(10);
 /// The authority supplies names and other details. `server` is null if it cannot be reached.
 [[nodiscard]] Event event_of(const monitor::Alarm& alarm, const authority::AuthorityClient* server);
 
+/// If the event is about a suspension, its appeal or its confirmation, sets its action and its end
+/// from what the authority now says. Returns false if it is not, or if the authority does not
+/// answer.
+bool follow_suspension(Event& event, const authority::AuthorityClient& server, UnixMillis now);
+
 /// Says whether a proposal that has left the inbox has passed. It is empty if that is unknown.
 [[nodiscard]] std::string proposal_outcome(const authority::AuthorityClient& server,
                                            const std::string& id);

@@ -53,6 +53,10 @@ Json notification_of(const Event& event, std::string revision, bool lasts, UnixM
       {"lasts", lasts}};
 }
 
+UnixMillis current_until(const Event& event, UnixMillis since) {
+  return std::max({since, event.deadline, event.end}) + days(1);
+}
+
 void enqueue(Json& state, const Json& notification) {
   for (Json& queue : state["queues"])
     queue.push_back(notification);
@@ -152,11 +156,20 @@ Outcome<void> Outbox::add(const Event& event, UnixMillis now) {
   const Json notification = notification_of(event, "", false, now);
   next["events"][id_of(event)] = {{"source", ""},
                                   {"since", now.value},
-                                  {"until", (std::max(now, event.deadline) + days(1)).value},
+                                  {"until", current_until(event, now).value},
                                   {"sent", notification}};
   enqueue(next, notification);
   commit(std::move(next));
   return save();
+}
+
+void Outbox::revise(const Event& event) {
+  if (!state_["events"].contains(id_of(event))) return;
+  Json next = state_;
+  Json& known = next["events"][id_of(event)];
+  known["until"] = current_until(event, {known["since"].get<std::int64_t>()}).value;
+  known["sent"]["action"] = sanitise(event.action);
+  commit(std::move(next));
 }
 
 void Outbox::update(const std::string& source, std::span<const Event> conditions, UnixMillis now,

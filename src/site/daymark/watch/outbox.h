@@ -32,9 +32,13 @@ class Outbox {
   /// Writes any changes that are not on disk yet. Errors: those of write_text.
   [[nodiscard]] Outcome<void> save();
 
-  /// Reports something that has happened. It stays current until a day after its deadline, and is
-  /// not repeated meanwhile. Errors: those of save, after which the caller must add it again.
+  /// Reports something that has happened. It stays current until a day after its deadline and its
+  /// end, and is not repeated meanwhile. Errors: those of save, after which the caller must add it
+  /// again.
   [[nodiscard]] Outcome<void> add(const Event& event, UnixMillis now);
+
+  /// Changes the action and the end of a current event that `add` has reported. It sends nothing.
+  void revise(const Event& event);
 
   /// Replaces the conditions that `source` has found. New and changed ones are reported, and so are
   /// those whose deadline is now less than 30, 7 or 1 days away. Missing ones are reported as

@@ -9,6 +9,7 @@
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
+#include "daymark/base/time.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/watch/fleet_events.h"
@@ -34,6 +35,18 @@ Outcome<void> repeat_conditions(const Outbox& outbox, const Deliver& send) {
     if (one["lasts"] == true) DAYMARK_CHECK(send(one));
   }
   return {};
+}
+
+void follow_suspensions(Outbox& outbox, const authority::AuthorityClient& server, UnixMillis now) {
+  for (const nlohmann::json& one : outbox.current()) {
+    const bool is_appeal = one["kind"] == name_of(EventKind::appeal);
+    if (!is_appeal && one["kind"] != name_of(EventKind::restriction)) continue;
+    Event event{
+        is_appeal ? EventKind::appeal : EventKind::restriction, one.value("subject", ""), {}};
+    if (one["deadline"].is_string())
+      event.deadline = from_rfc3339(one.value("deadline", "")).value_or(UnixMillis{});
+    if (follow_suspension(event, server, now)) outbox.revise(event);
+  }
 }
 
 bool names_any_key(const order::Charter& charter,
@@ -73,11 +86,13 @@ Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clo
 }
 
 Outcome<void> Watcher::note_alarm(const monitor::Alarm& alarm) {
-  const Event event = event_of(alarm, server_ ? &*server_ : nullptr);
+  Event event = event_of(alarm, server_ ? &*server_ : nullptr);
   // The witnesses' time counts, because a clock that is ahead would hide a current order.
   const UnixMillis now =
       std::min(clock_.now(), logs_ ? logs_->main().witnessed_at() : UnixMillis{});
-  if (is_reading_history_ && event.deadline.value != 0 && event.deadline + history_reported < now)
+  if (server_) follow_suspension(event, *server_, now);
+  if (is_reading_history_ && event.deadline.value != 0 && event.deadline + history_reported < now &&
+      event.end < now)
     return {};
   const auto is_appealed = [&](const nlohmann::json& one) {
     return alarm.detail.contains(one.value("subject", ""));
@@ -139,6 +154,7 @@ Outcome<void> Watcher::ask_authority(std::vector<Event>& denied) {
   DAYMARK_TRY(const std::string body, authority::checked_body(std::move(response), server_->url()));
   DAYMARK_TRY(report_, authority::parse_problems(body));
   authority::note_certificate(*report_, certificate_end);
+  follow_suspensions(outbox_, server_->keeping_connection(), clock_.now());
   outbox_.update("problems", events_of(*report_), clock_.now());
   return ask_as_party(server_->keeping_connection(), charter);
 }
