@@ -49,6 +49,8 @@ std::string clause_of(const Change& change, std::string_view gpus, Language lang
   };
   switch (change.aspect) {
     case Aspect::work:
+      if (change.continues && static_cast<WorkState>(after) == WorkState::suspended)
+        return phrase::suspension_continues.format(language, gpus);
       return work_phrase(static_cast<WorkState>(before), static_cast<WorkState>(after))
           .format(language, gpus);
     case Aspect::cluster:
@@ -87,7 +89,8 @@ std::string describe(const Change& change, std::string_view gpus, Language langu
   std::string out =
       phrase::dated.format(language, date_text(change.from), clause_of(change, gpus, language));
   if (change.until == never) return out;
-  const Phrase& end = ends_a_restriction(change) ? phrase::would_last_until : phrase::lasts_until;
+  const Phrase& lifted = change.returns ? phrase::stops_later : phrase::would_last_until;
+  const Phrase& end = ends_a_restriction(change) ? lifted : phrase::lasts_until;
   return out + end.format(language, date_text(change.until));
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <numeric>
+#include <utility>
 
 namespace daymark::entitlement {
 namespace {
@@ -45,15 +46,21 @@ void add_differences(Aspect aspect, const std::vector<Step>& old_steps,
                      const std::vector<Step>& new_steps, const std::set<UnixMillis>& times,
                      std::vector<Change>& out) {
   bool is_open = false;  // whether the last change is still going on
+  std::optional<std::uint64_t> previous;
   for (const UnixMillis time : times) {
     const auto old_value = value_of(aspect, entitlement_in(old_steps, time));
     const auto new_value = value_of(aspect, entitlement_in(new_steps, time));
+    const bool continues =
+        aspect == Aspect::work && std::exchange(previous, new_value) == new_value;
     if (!old_value || !new_value) continue;
     if (is_open && out.back().before == old_value && out.back().after == new_value) continue;
-    if (is_open) out.back().until = time;
+    if (is_open) {
+      out.back().until = time;
+      out.back().returns = aspect == Aspect::work && out.back().before == new_value;
+    }
     is_open = old_value != new_value;
     if (!is_open) continue;
-    out.push_back({time, aspect, *old_value, *new_value});
+    out.push_back({time, aspect, *old_value, *new_value, never, continues});
     // A release is one change, whatever else would have happened later.
     if (entitlement_in(new_steps, time).state == State::released) return;
   }

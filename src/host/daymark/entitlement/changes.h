@@ -37,6 +37,8 @@ struct Change {
   std::uint64_t before = 0;
   std::uint64_t after = 0;
   UnixMillis until = never;
+  bool continues = false;  ///< The value `after` already applies just before `from`.
+  bool returns = false;    ///< The value `before` applies again at `until`.
   friend constexpr auto operator<=>(const Change&, const Change&) = default;
 };
 
