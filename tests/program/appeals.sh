@@ -67,4 +67,17 @@ enact resume
 on owner json 0 'all(.life[]; .event != "binding") and .life[-1].detail == "without taking effect"' order show "$withdrawn"
 told restriction "$withdrawn" 'contains("never takes effect")'
 same "current restrictions" "$withdrawn" "$(answer '.events[] | select(.kind == "restriction").subject')"
+on owner dm order appeal "$withdrawn" --text Late >"$work/late" 2>&1
+check "a late appeal promises nothing" grep -q "already ended" "$work/late"
+
+# A suspension replaces another, and is confirmed for only one of its GPUs.
+enact suspend --chip hub/gpu0 --for 12d --expires 1h
+enact suspend --chip hub/gpu0 --chip hub/gpu1 --for 10d --expires 1h
+suspension=$order
+on owner json 0 .term order appeal "$suspension" --text "The review is over."
+term=$(answer .term)
+enact suspend --chip hub/gpu0 --confirms "$(answer .hash)"
+on owner json 0 "[.orders[].hash] == [\"$suspension\"] and .suspension.until == .orders[0].until" why hub/gpu0
+on owner json 0 ".suspension.until == \"$term\"" why hub/gpu1
+told restriction "$suspension" 'contains("earlier for some of its GPUs")'
 finish

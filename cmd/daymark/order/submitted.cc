@@ -33,7 +33,7 @@ std::string timeline_text(const nlohmann::json& order, const authority::Authorit
     out += fmt::format("rejects the appeal against the suspension {}\n",
                        to_hex(*stated.confirmed_order));
   if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
-  if (!stated.chips.empty())
+  if (!stated.chips.empty() || stated.is_suspension)
     out += fmt::format("GPUs: {}\n", client::targets_text(&server, stated.chips));
   for (const auto& one : order.value("changes", nlohmann::json::array())) {
     out +=
@@ -88,9 +88,15 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   }
   DAYMARK_TRY(const std::string answer, std::move(submitted));
   DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
-  session.print_text(
-      answer, fmt::format("appeal {}: unless the suspension is confirmed, it ends no later than {}",
-                          said.value("hash", ""), said.value("term", "")));
+  const auto stated = client::fetch_submitted_order(client, source.order);
+  const bool is_over = stated && stated->is_suspension && stated->end != stated->appeal_end &&
+                       (!stated->takes_effect || stated->end <= session.clock()->now());
+  const std::string effect =
+      is_over
+          ? "this suspension has already ended or been replaced; to see what applies now, run "
+            "`daymark why GPU`"
+          : "unless the suspension is confirmed, it ends no later than " + said.value("term", "");
+  session.print_text(answer, fmt::format("appeal {}: {}", said.value("hash", ""), effect));
   return Exit::success;
 }
 

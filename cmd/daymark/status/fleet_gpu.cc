@@ -29,9 +29,16 @@ UnixMillis record_time(const nlohmann::json& object, const char* name) {
 nlohmann::ordered_json current_orders(const nlohmann::json& record, UnixMillis now) {
   nlohmann::ordered_json out = nlohmann::ordered_json::array();
   const bool has_suspension = record_part(record, "suspension").is_object();
+  // A later suspension replaces an earlier one.
+  UnixMillis latest;
+  for (const nlohmann::json& order : record_part(record, "orders")) {
+    if (record_text(order, "kind") == "suspend" && record_time(order, "until") != UnixMillis{})
+      latest = std::max(latest, record_time(order, "issued"));
+  }
   for (const nlohmann::json& order : record_part(record, "orders")) {
     const bool is_current = record_text(order, "kind") == "suspend"
-                                ? has_suspension && record_time(order, "until") > now
+                                ? has_suspension && record_time(order, "until") > now &&
+                                      record_time(order, "issued") == latest
                                 : record_time(order, "binds_at") > now;
     if (is_current) out.push_back(nlohmann::ordered_json(order));
   }

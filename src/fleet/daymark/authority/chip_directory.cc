@@ -6,8 +6,8 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/authority.h"
-#include "daymark/authority/carried_restrictions.h"
 #include "daymark/authority/denial_cases.h"
+#include "daymark/authority/forecast/forecast.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_node.h"
 #include "daymark/base/text.h"
@@ -133,6 +133,15 @@ Outcome<void> ChipDirectory::record_gate_opening(const ChipId& chip, const GateO
       {DocumentKind::gate_opening, chip, {}, {text.begin(), text.end()}, authority_.clock().now()});
 }
 
+Outcome<std::optional<SuspensionSpan>> ChipDirectory::suspension_of(const ChipId& chip) {
+  if (!suspensions_) {
+    DAYMARK_TRY(suspensions_,
+                forecast::read_suspensions({authority_.records(), authority_.batch_summaries(),
+                                            authority_.orders(), authority_.clock().now()}));
+  }
+  return suspensions_(chip);
+}
+
 Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
   ChipDetails out;
   DAYMARK_TRY(const auto names, authority_.records().documents(DocumentKind::gpu_name, chip));
@@ -145,10 +154,8 @@ Outcome<ChipDetails> ChipDirectory::details(const ChipId& chip) {
   DenialCases cases(authority_.records(), authority_.orders());
   DAYMARK_TRY(const auto standing, authority_.orders().restrictions_on(chip));
   for (const auto& [one, charter, logged] : standing) {
-    if (one.is_suspension()) {
-      order::Restriction appealed = one;
-      DAYMARK_CHECK(add_appeal_deadline(authority_.records(), authority_.orders(), appealed));
-      if (appealed.end() > authority_.clock().now()) out.suspension = {one.from, appealed.end()};
+    if (one.is_suspension() && !out.suspension) {
+      DAYMARK_TRY(out.suspension, suspension_of(chip));
     }
     if (!one.is_denial()) continue;
     out.denial = name_of(CaseState::denied);

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -15,6 +16,9 @@
 namespace daymark::authority {
 
 class Authority;
+
+/// Returns the suspension that a GPU serves now or will serve next.
+using SuspensionLookup = std::function<Outcome<std::optional<SuspensionSpan>>(const ChipId&)>;
 
 inline constexpr std::size_t name_size_max = 63;
 /// The most GPUs in one report of names, and in one answer to a search.
@@ -78,9 +82,12 @@ class ChipDirectory {
 
  private:
   [[nodiscard]] Outcome<std::vector<ChipEntry>> entries(const std::vector<ChipId>& chips);
+  [[nodiscard]] Outcome<std::optional<SuspensionSpan>> suspension_of(const ChipId& chip);
   [[nodiscard]] Outcome<GateOpenings> gate_openings(const ChipId& chip);
 
   Authority& authority_;
+  /// It is read for the first suspended GPU, and serves the others.
+  SuspensionLookup suspensions_;
 };
 
 }  // namespace daymark::authority

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/answers.h"
+#include "daymark/authority/chip_directory.h"
 #include "daymark/authority/errors.h"
 #include "daymark/authority/fence_terms.h"
 #include "daymark/authority/forecast/routes.h"
@@ -98,13 +99,14 @@ Outcome<StoredOrder> stored_order(Authority& authority, std::string_view hash) {
   return *found;
 }
 
-Outcome<ChipFacts> facts_of(Authority& authority, const ChipRecord& chip) {
+Outcome<ChipFacts> facts_of(Authority& authority, ChipDirectory& directory,
+                            const ChipRecord& chip) {
   ChipFacts out;
   out.chip = chip;
   DAYMARK_TRY(out.own, authority.records().head(chip.chip));
   DAYMARK_TRY(out.leaf, authority.leaves().newest(chip));
   DAYMARK_TRY(out.attestation, authority.chips().attestation(chip.chip));
-  DAYMARK_TRY(out.details, chips::details_of(authority, chip.chip));
+  DAYMARK_TRY(out.details, directory.details(chip.chip));
   return out;
 }
 
@@ -393,9 +395,9 @@ Outcome<HttpResponse> get_chips(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(auto chips, authority.records().chips_page(page));
   const std::string next = cut_page(page, chips);
   std::vector<ChipFacts> all;
+  ChipDirectory directory(authority);
   for (const ChipRecord& chip : chips) {
-    DAYMARK_TRY(ChipFacts facts, facts_of(authority, chip));
-    all.push_back(std::move(facts));
+    DAYMARK_TRY(all.emplace_back(), facts_of(authority, directory, chip));
   }
   DAYMARK_TRY(std::string text, chips_view(all, next));
   return net::json_response(200, std::move(text));
@@ -405,7 +407,8 @@ Outcome<HttpResponse> get_chip(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
   DAYMARK_TRY(const ChipId id, chip_argument(call.arguments[0]));
   DAYMARK_TRY(const ChipRecord chip, authority.chips().chip(id));
-  DAYMARK_TRY(ChipFacts facts, facts_of(authority, chip));
+  ChipDirectory directory(authority);
+  DAYMARK_TRY(ChipFacts facts, facts_of(authority, directory, chip));
   DAYMARK_TRY(facts.orders, authority.records().stream_after({id, 0}));
   DAYMARK_TRY(const auto verdicts, authority.records().documents(DocumentKind::verdict, id));
   for (const Document& verdict : verdicts)

@@ -95,8 +95,9 @@ std::string suspension_state(const client::SubmittedOrder& stated, UnixMillis no
       stated.takes_effect
           ? fmt::format("{} at {}", now < stated.end ? "ends" : "ended", to_rfc3339(stated.end))
           : "never takes effect";
-  return fmt::format("The authority states that the {}suspension {}{}.",
+  return fmt::format("The authority states that the {}suspension {}{}{}.",
                      stated.is_confirmed ? "confirmed " : "", end,
+                     stated.ends_earlier_for_some ? " (earlier for some of its GPUs)" : "",
                      awaits_confirmation(stated, now) ? ", unless the appeal is rejected" : "");
 }
 

@@ -127,7 +127,8 @@ std::string describe_chip(const ChipEntry& entry) {
 Outcome<ChipEntry> choose_chip(const ChipMatches& matches, const std::string& text, Wanted wanted) {
   if (matches.chips.empty()) {
     return refuse(errc::usage_wrong, {},
-                  fmt::format("No GPU has the name, serial number or chip ID prefix {}. List the "
+                  fmt::format("No GPU has the name, serial number or chip ID prefix {}. Names have "
+                              "the form HOST/gpu0. List the "
                               "GPUs with `daymark chip list`.",
                               sanitise(text)));
   }

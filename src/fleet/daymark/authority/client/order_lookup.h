@@ -29,6 +29,7 @@ struct SubmittedOrder {
   bool is_confirmed = false;
   bool is_suspension = false;  ///< False for a confirmation.
   bool takes_effect = false;
+  bool ends_earlier_for_some = false;
   UnixMillis end;                         ///< 0 if it has none.
   std::optional<Digest> confirmed_order;  ///< For a confirmation, the suspension.
 };

@@ -286,6 +286,26 @@ UnixMillis end_for_gpu(const FleetHistory& fleet, const ForecastGpu& gpu,
   return out;
 }
 
+Outcome<std::optional<SuspensionSpan>> next_suspension(Records& records, const FleetHistory& fleet,
+                                                       const ChipId& chip) {
+  DAYMARK_TRY(const auto record, records.chip(chip));
+  ForecastGpu gpu{UINT64_MAX, fleet.now, {}};  // It is waiting to be enrolled.
+  if (record) {
+    DAYMARK_TRY(gpu, gpu_in_slot(records, record->slot));
+  }
+  const UnixMillis end = horizon_of(fleet);
+  std::optional<UnixMillis> since;
+  for (const entitlement::Step& step : entitlement_steps(history_of(fleet, gpu, end), {}, end)) {
+    if (step.entitlement.state == entitlement::State::suspended) {
+      since = since.value_or(step.from);
+      continue;
+    }
+    if (since && step.from > fleet.now) return SuspensionSpan{*since, step.from};
+    since.reset();
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 bool has_consequences(order::OrderKind kind) {
@@ -349,6 +369,12 @@ Outcome<std::vector<UnixMillis>> ends_of_suspension(const Sources& sources,
     out.push_back(end_for_gpu(fleet, gpu, suspension));
   }
   return out;
+}
+
+Outcome<SuspensionLookup> read_suspensions(const Sources& sources) {
+  DAYMARK_TRY(const LogEntries log, LogEntries::read(sources.records, sources.orders));
+  DAYMARK_TRY(FleetHistory fleet, read_orders(sources, log));
+  return std::bind_front(next_suspension, std::ref(sources.records), std::move(fleet));
 }
 
 Outcome<void> check_takes_effect(const Sources& sources, const ParsedFile& order) {

@@ -7,6 +7,7 @@
 
 #include <vector>
 
+#include "daymark/authority/chip_directory.h"
 #include "daymark/authority/forecast/recent_batches.h"
 #include "daymark/authority/order_desk.h"
 #include "daymark/entitlement/changes.h"
@@ -52,6 +53,9 @@ struct Forecast {
 /// Errors: as above.
 [[nodiscard]] Outcome<std::vector<UnixMillis>> ends_of_suspension(const Sources& sources,
                                                                   const order::Order& suspension);
+
+/// Reads the orders once for many GPUs. The records must outlive the result. Errors: as above.
+[[nodiscard]] Outcome<SuspensionLookup> read_suspensions(const Sources& sources);
 
 /// Checks that a suspension or policy that is logged now would be in force for some GPU at some
 /// time, and that a confirmation or an amendment has no wrong reference. Errors:

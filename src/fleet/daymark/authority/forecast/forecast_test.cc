@@ -150,6 +150,20 @@ TEST_F(ForecastTest, OnlyAGpuThatServedTheFleetsSuspensionsHasUsedUpItsDays) {
   EXPECT_EQ(checked(world.suspend_fleet(days(1))), "ok");
 }
 
+TEST_F(ForecastTest, TheYearlyLimitEndsASuspensionEarly) {
+  Millis left = world.charter().bounds.suspension_budget;
+  for (; left > days(13); left = left - days(13)) {
+    submit(world.suspend_fleet(days(13)));
+    world.now = world.now + days(17);
+  }
+  const order::OrderFile last = world.suspend_fleet(days(13));
+  submit(last);
+  const SuspensionSpan span = read_suspensions(sources()).value()(chips[0].id).value().value();
+  EXPECT_LT(span.until, parsed(last)->order.until);
+  EXPECT_LT(std::abs((span.until - span.from - left).value), minutes(1).value);
+  EXPECT_EQ(ends_of_suspension(sources(), parsed(last)->order).value(), std::vector{span.until});
+}
+
 TEST_F(ForecastTest, BatchesThatWereNotReadYetAreReportedAndReadByTheNextCall) {
   license_for_days(8, {8, 8, 8, 8});
   BatchSummaries slow(*office.records, office.archive, 20);
