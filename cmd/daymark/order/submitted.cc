@@ -13,6 +13,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/order/appeal.h"
+#include "daymark/order/content_writer.h"
 
 namespace daymark::cli {
 
@@ -29,9 +30,10 @@ Outcome<Digest> order_hash_of(const std::string& text, const AuthorityAccess& ac
 std::string timeline_text(const nlohmann::json& order, const authority::AuthorityClient& server) {
   std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
   const client::SubmittedOrder stated = client::parse_submitted_order(order);
-  if (stated.confirmed_order)
+  if (stated.confirmed_order) {
     out += fmt::format("rejects the appeal against the suspension {}\n",
                        to_hex(*stated.confirmed_order));
+  }
   if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
   if (!stated.chips.empty() || stated.is_suspension)
     out += fmt::format("GPUs: {}\n", client::targets_text(&server, stated.chips));

@@ -86,9 +86,10 @@ void add_end(const LifeFacts& facts, std::vector<LifeEvent>& out) {
     if (last < end.at) end.detail = "instead of " + to_rfc3339(end.at);
     end.at = last;
   }
-  if (earlier != 0)
+  if (earlier != 0) {
     end.detail +=
         fmt::format("{}earlier for {} of its GPUs", end.detail.empty() ? "" : "; ", earlier);
+  }
   insert_by_time(std::move(end), out);
 }
 

@@ -223,6 +223,8 @@ class SqliteTraffic {
 
   SqliteTraffic(const SqliteTraffic&) = delete;
   SqliteTraffic& operator=(const SqliteTraffic&) = delete;
+  SqliteTraffic(SqliteTraffic&&) = delete;
+  SqliteTraffic& operator=(SqliteTraffic&&) = delete;
 
   ~SqliteTraffic() { sqlite3_cancel_auto_extension(entry_point()); }
 
