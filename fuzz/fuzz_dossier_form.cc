@@ -4,6 +4,7 @@
 
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/page.h"
+#include "daymark/dossier/prompts.h"
 
 namespace {
 
@@ -33,6 +34,11 @@ extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t siz
   const std::string_view text = text_of({data, size});
   const auto answers = dossier::parse_answers(text, "file");
   if (!answers && answers.error().subject != "file") std::abort();
+  if (answers) {
+    const std::string printed = dossier::print_answers(*answers);
+    const auto again = dossier::parse_answers(printed, "printed");
+    if (!again || dossier::print_answers(*again) != printed) std::abort();
+  }
   const auto form = dossier::parse_form(text, "file");
   if (form) {
     check_page(*form);

@@ -112,6 +112,24 @@ rm "$work/hall/node.answer"
 check "another stocktake" take_stock
 json 0 "$(state record stocktake missing) and .serials == [\"1650522000001\", \"1650522000002\"]" dossier --form chip-security-act --from "$work/hall"
 
+# A host names its site differently from the list. The submitter explains that, and has no fleet.
+mkdir "$work/moved"
+printf '%s\n' serial,location 1650522000001,Singapore >"$work/sites.csv"
+daymark stocktake new --list "$work/sites.csv" --out "$work/moved/a.challenge" >/dev/null
+daymark stocktake answer "$work/moved/a.challenge" --hall Jurong --out "$work/moved/node.answer" >/dev/null
+moved=(dossier --form chip-security-act --from "$work/moved")
+json 1 "$(state record stocktake differs)" "${moved[@]}" --todo "$work/todo.html"
+daymark "${moved[@]}" --blank "$work/template.json" >/dev/null
+in_page "$work/todo.html" "Difference $(jq -r '.explanations | keys[0]' "$work/template.json") needs an explanation"
+jq --arg day "$(date -u +%F)" '.by = "Office" | .date = $day | .explanations[].text = "Jurong is in Singapore." |
+  .not_applicable.custody.text = "No fleet."' "$work/template.json" >"$work/moved/said.json"
+json 0 "$(state record stocktake explained) and $(state record custody not_applicable) and
+  .differences[0].explanations[0].text == \"Jurong is in Singapore.\"" "${moved[@]}" --out "$work/moved.html"
+in_page "$work/moved.html" 'Jurong is in Singapore.'
+cp fuzz/seeds/charter/world "$work/moved/charter"
+json 1 "$(state record custody missing) and .not_applicable[0].refuted_by == \"charter\"" "${moved[@]}"
+refused dossier_todo_sent "${moved[@]}" --out "$work/moved.html" --todo "$work/moved.files/todo.html"
+
 # A forged report among good ones.
 mkdir "$work/proof/forged"
 cp $nvidia/bad-signature/{report.hex,chain.pem} "$work/proof/forged"

@@ -8,11 +8,11 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/file.h"
-#include "daymark/dossier/answers.h"
 #include "daymark/dossier/evidence_directory.h"
 #include "daymark/dossier/inputs.h"
-#include "daymark/dossier/page.h"
+#include "daymark/dossier/prompts.h"
 #include "daymark/dossier/summary.h"
+#include "daymark/dossier/todo_page.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
 #include "daymark/inventory/stocktake/output_files.h"
 
@@ -24,6 +24,7 @@ struct DossierOptions {
   std::string form;
   std::string from;
   std::string out;
+  std::string todo;
   std::string blank;
   std::string as_of;
   std::string place;
@@ -59,9 +60,8 @@ Outcome<Exit> list_forms(const Session& session) {
   return Exit::success;
 }
 
-Outcome<dossier::ExamineOptions> examine_options(const DossierOptions& options,
-                                                 const Session& session) {
-  dossier::ExamineOptions out;
+Outcome<void> read_request(const DossierOptions& options, const Session& session,
+                           dossier::Request& out) {
   out.as_of = session.clock()->now();
   if (!options.as_of.empty()) {
     DAYMARK_TRY(out.as_of, time_argument("--as-of", options.as_of));
@@ -74,54 +74,63 @@ Outcome<dossier::ExamineOptions> examine_options(const DossierOptions& options,
   DAYMARK_TRY(out.files.ascend_root,
               dossier::read_option_file("--ascend-root", options.ascend_root, options.from));
   DAYMARK_TRY(out.files.allow, dossier::read_option_file("--allow", options.allow, options.from));
-  if (!options.max_age.empty()) {
-    DAYMARK_TRY(out.max_age, duration_argument("--max-age", options.max_age));
-  }
-  out.place_names = std::make_shared<const geo::PlaceNames>(shipped_place_names());
-  std::string place = options.place;
+  if (!options.max_age.empty()) DAYMARK_CHECK(duration_argument("--max-age", options.max_age));
+  out.max_age = options.max_age;
+  out.location = options.place;
   if (!options.not_countries.empty())
-    place += fmt::format("; not in {}", fmt::join(options.not_countries, ","));
-  if (place.empty()) return out;
-  DAYMARK_TRY(out.place, dossier::parse_location(place, data_path("borders/countries.txt")));
-  return out;
+    out.location += fmt::format("; not in {}", fmt::join(options.not_countries, ","));
+  out.submitter = options.submitter;
+  out.recipient = options.recipient;
+  out.language = session.language();
+  return {};
 }
 
 /// Limits the dossier to the GPUs in --serials.
 Outcome<InventoryReport> take_dossier_serials(const DossierOptions& options, const Session& session,
-                                              dossier::ExamineOptions& how) {
+                                              dossier::Request& request) {
+  if (options.serials.empty()) return InventoryReport();
   DAYMARK_TRY(const census::ReadOptions reading, read_options_of(options.inventory));
   DAYMARK_TRY(const auto list, stocktake::read_inventory_list(options.serials, reading));
-  DAYMARK_TRY(how.serials, dossier::serials_of(list, options.serials));
+  DAYMARK_TRY(request.serials, dossier::serials_of(list, options.serials));
   InventoryReport report = report_inventory(options.serials, list.summary, session);
   report.text = options.serials + ":\n" + report.text;
   return report;
 }
 
-Outcome<std::string> write_page(const dossier::Dossier& made, const DossierOptions& options,
-                                const Session& session) {
-  if (options.out.empty()) return std::string();
-  const Language language = session.language();
-  std::string written = options.out;
+/// Returns the line that names what was written.
+Outcome<std::string> write_dossier(const dossier::Dossier& made, const dossier::Request& request,
+                                   const dossier::Folder& folder, const DossierOptions& options,
+                                   const Session& session) {
+  std::vector<std::string> written{options.out, "", options.todo};
   if (options.with_evidence) {
-    const std::string own_form = dossier::is_built_in_form(options.form) ? "" : options.form;
-    DAYMARK_TRY(const std::string folder,
-                dossier::write_evidence(made, {options.from, options.out, own_form}));
-    written += ", " + folder;
+    DAYMARK_TRY(written[1], dossier::write_evidence(made, request, folder, options.out));
   }
-  const dossier::PageFrame frame{
-      language, dossier::remake_command(made, options.form, options.max_age, language)};
-  DAYMARK_CHECK(
-      stocktake::write_output(options.out, dossier::page_of(made, frame), copy_notice(session)));
-  return written;
+  if (!options.out.empty()) {
+    DAYMARK_CHECK(stocktake::write_output(options.out, dossier::page_with_manifest(made, request),
+                                          copy_notice(session)));
+  }
+  if (!options.todo.empty()) {
+    DAYMARK_CHECK(stocktake::write_output(
+        options.todo, dossier::todo_page_of(made, request.language), copy_notice(session)));
+  }
+  std::erase(written, "");
+  if (written.empty()) return std::string();
+  return dossier_phrase::wrote.format(request.language, fmt::to_string(fmt::join(written, ", ")));
 }
 
-Outcome<Exit> write_blank(const DossierOptions& options, const dossier::Form& form,
-                          const Session& session) {
-  DAYMARK_CHECK(
-      write_new_file(options.blank, bytes_of(dossier::blank_answers(form, session.language()))));
-  session.print({{"file", options.blank}},
-                audit_phrases(session)(dossier_phrase::wrote_template, options.blank));
+Outcome<Exit> write_blank(const std::string& file, const dossier::Form& form,
+                          const std::vector<dossier::Prompt>& prompts, const Session& session) {
+  DAYMARK_CHECK(write_new_file(
+      file, bytes_of(dossier::print_template(form.name, prompts, session.language()))));
+  session.print({{"file", file}}, audit_phrases(session)(dossier_phrase::wrote_template, file));
   return Exit::success;
+}
+
+Outcome<void> check_page_names(const DossierOptions& options) {
+  DAYMARK_CHECK(stocktake::check_not_stocktake_file(options.out));
+  DAYMARK_CHECK(stocktake::check_not_stocktake_file(options.todo));
+  if (options.out.empty() || options.todo.empty()) return {};
+  return dossier::check_not_sent(options.todo, options.out);
 }
 
 Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session) {
@@ -130,29 +139,28 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
     return refuse(errc::usage_wrong, "--form",
                   "Choose a form with --form. To list the forms, use --forms.");
   }
-  DAYMARK_TRY(dossier::Form form, dossier::load_form(options.form, data_path("dossier")));
-  if (!options.blank.empty()) return write_blank(options, form, session);
+  const dossier::ShippedData data = dossier::shipped_data_in(
+      data_path(""), std::make_shared<const geo::PlaceNames>(shipped_place_names()));
+  dossier::Request request;
+  DAYMARK_CHECK(dossier::choose_form(options.form, request));
+  DAYMARK_TRY(const dossier::Form form, dossier::form_of(request, data));
   if (options.from.empty()) {
+    if (!options.blank.empty()) return write_blank(options.blank, form, prompts_of(form), session);
     return refuse(errc::usage_wrong, "--from",
                   "Give the directory that contains the evidence with --from.");
   }
-  DAYMARK_CHECK(stocktake::check_not_stocktake_file(options.out));
-  DAYMARK_TRY(dossier::ExamineOptions how, examine_options(options, session));
-  InventoryReport serials;
-  if (!options.serials.empty()) {
-    DAYMARK_TRY(serials, take_dossier_serials(options, session, how));
-  }
+  DAYMARK_CHECK(check_page_names(options));
+  DAYMARK_CHECK(read_request(options, session, request));
+  DAYMARK_TRY(const InventoryReport serials, take_dossier_serials(options, session, request));
   DAYMARK_TRY(const dossier::Folder folder, dossier::open_evidence(options.from));
-  DAYMARK_TRY(dossier::Dossier made, dossier::make_dossier(std::move(form), folder, how));
-  made.submitter = options.submitter;
-  made.recipient = options.recipient;
-  const Phrasebook say = audit_phrases(session);
+  DAYMARK_TRY(dossier::Dossier made, dossier::make_dossier(request, folder, data));
+  if (!options.blank.empty()) return write_blank(options.blank, form, prompts_of(made), session);
+  // The recipient's page does not contain these details.
   for (dossier::Exhibit& exhibit : made.exhibits)
-    exhibit.problem_words = say.translate(exhibit.problem_words);
-  DAYMARK_TRY(const std::string written, write_page(made, options, session));
+    exhibit.problem_words = audit_phrases(session).translate(exhibit.problem_words);
+  DAYMARK_TRY(const std::string written, write_dossier(made, request, folder, options, session));
   session.print_text(with_input(dossier::to_json(made, session.language()), serials),
-                     serials.text + dossier::to_text(made, session.language()) +
-                         (written.empty() ? "" : say(dossier_phrase::wrote, written)));
+                     serials.text + dossier::to_text(made, session.language()) + written);
   return exit_of(dossier::adverse_files(made) == 0);
 }
 
@@ -173,11 +181,11 @@ void add_dossier(CLI::App& app, Session& session) {
       ->add_flag("--with-evidence", options->with_evidence,
                  "Copy the evidence to a directory beside the page")
       ->needs(out);
+  command->add_option("--todo", options->todo, "To-do list to write for the submitter (HTML)");
   command
       ->add_option("--trust", options->trust,
                    "Signer to trust: a charter's fingerprint, the SHA-256 of your own challenge, a "
-                   "chip ID or a public key file; can "
-                   "be repeated")
+                   "chip ID or a public key file; can be repeated")
       ->allow_extra_args(false);
   command->add_option("--location,--place", options->place,
                       "Declared location of the GPUs: country codes such as SG,MY, or LAT,LON,KM");
@@ -207,14 +215,13 @@ void add_dossier(CLI::App& app, Session& session) {
                       "Name of the submitter, for the cover page");
   command->add_option("--recipient", options->recipient,
                       "Name of the recipient, for the cover page");
-  command->add_option("--blank", options->blank,
-                      "Write a template to this file for the answers that a person must give");
+  command->add_option(
+      "--blank", options->blank,
+      "Write a template for written answers; with --from, it also lists the differences");
   command->footer(
       "Example: daymark dossier --form h20-buyers --from evidence --out dossier.html "
-      "--with-evidence\nExit status: 1 if evidence is invalid, differs or contradicts an answer; 0 "
-      "does not "
-      "mean "
-      "that anything is proved");
+      "--with-evidence\nExit status: 1 if evidence is invalid, contradicts an answer or differs "
+      "without an explanation; 0 does not mean that anything is proved");
   on_run_translated(session, *command,
                     [options, &session] { return run_dossier(*options, session); });
 }

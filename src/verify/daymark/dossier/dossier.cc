@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <span>
+#include <utility>
 
-#include "daymark/base/time.h"
-#include "daymark/dossier/answers.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/subject_internal.h"
+#include "daymark/dossier/statements_internal.h"
+#include "daymark/dossier/summary.h"
+#include "daymark/locate/gpu/location.h"
 
 namespace daymark::dossier {
 
@@ -14,73 +16,6 @@ namespace {
 
 using evidence::Basis;
 using internal::Serials;
-
-/// Converts written answers to findings about single clauses.
-class AnswerReader {
- public:
-  AnswerReader(const Form& form, std::vector<Exhibit>& exhibits, const Serials& subject,
-               const ExamineOptions& options)
-      : form_(form), exhibits_(exhibits), subject_(subject), options_(options) {}
-
-  void read(Exhibit& exhibit, ByteView content) {
-    const auto answers = parse_answers(text_of(content), exhibit.name);
-    if (!answers) {
-      exhibit.problem = answers.error().error.code;
-      exhibit.problem_words = answers.error().detail;
-      return;
-    }
-    if (!answers->form.empty() && answers->form != form_.name) return;
-    for (const WrittenAnswer& answer : answers->answers)
-      take(exhibit, *answers, answer);
-  }
-
- private:
-  void take(Exhibit& exhibit, const Answers& answers, const WrittenAnswer& answer) {
-    if (form_.find(answer.clause) == nullptr) {
-      exhibit.problem = errc::dossier_other_clause;
-      exhibit.problem_words = answer.clause;
-      return;
-    }
-    Finding written = finding_of(Proof::statement, Bearing::declares, errc::dossier_written);
-    written.words = answer.text;
-    written.by = answers.by + ", " + answers.date;
-    written.clause = answer.clause;
-    internal::support(
-        written, subject_,
-        Basis::reported(evidence::Source::third_party, Level::declared, time_of(answers)));
-    internal::restrict_to_dossier(written, subject_, options_);
-    for (const std::string& file : answer.files)
-      attach(exhibit, file, written);
-    exhibit.findings.push_back(std::move(written));
-  }
-
-  /// The date has no time zone, and a day begins up to 14 hours earlier in the east than in UTC.
-  [[nodiscard]] UnixMillis time_of(const Answers& answers) const {
-    const UnixMillis day = from_rfc3339(answers.date + "T00:00:00Z").value_or(UnixMillis{});
-    return day - hours(14) <= options_.as_of ? std::min(day, options_.as_of) : day;
-  }
-
-  void attach(Exhibit& exhibit, const std::string& file, Finding& written) {
-    const auto found = std::ranges::find(exhibits_, file, &Exhibit::name);
-    if (found == exhibits_.end()) {
-      exhibit.problem = errc::dossier_attachment;
-      exhibit.problem_words = file;
-      return;
-    }
-    if (found->kind == FileKind::other) found->kind = FileKind::attachment;
-    written.files.push_back(file);
-    exhibit.beside.push_back(file);
-  }
-
-  const Form& form_;
-  std::vector<Exhibit>& exhibits_;
-  const Serials& subject_;
-  const ExamineOptions& options_;
-};
-
-bool answers_clause(const Finding& finding, Proof proof, const std::string& clause) {
-  return finding.proof == proof && (finding.clause.empty() || finding.clause == clause);
-}
 
 /// Contradicting evidence comes first, then the strongest proof.
 bool sorts_before(const Ground& a, const Ground& b) {
@@ -92,80 +27,154 @@ bool sorts_before(const Ground& a, const Ground& b) {
   return a.finding.level > b.finding.level;
 }
 
-State state_of(const Basis& basis) {
-  const evidence::Strength strength = basis.strength();
-  if (strength == evidence::Strength::not_shown && basis.is_adverse()) return State::differs;
-  constexpr std::array<State, 4> states{State::contradicted, State::missing, State::declared,
-                                        State::proved};
-  return states.at(static_cast<std::size_t>(strength));
+/// A finding can have a support for each of 10,000 GPUs, which a line does not need.
+Finding without_supports(Finding& finding) {
+  std::vector<Support> supports = std::exchange(finding.supports, {});
+  Finding out = finding;
+  finding.supports = std::move(supports);
+  return out;
 }
 
-/// The evidence for each GPU of the dossier.
-using ByAccelerator = std::map<std::string_view, Basis>;
-
-std::shared_ptr<const Basis> sum_of(const ByAccelerator& each) {
+std::shared_ptr<const Basis> sum_of(const std::vector<Basis>& each) {
   Basis out;
-  for (const auto& [serial, basis] : each)
+  for (const Basis& basis : each)
     out += basis;
   return std::make_shared<const Basis>(out);
 }
 
-/// Evaluates one clause. Each GPU gets its best evidence, and the weakest GPU decides the state.
-class ClauseEvaluator {
- public:
-  ClauseEvaluator(const Clause& clause, const std::vector<Exhibit>& exhibits,
-                  const Serials& subject)
-      : clause_(clause), exhibits_(exhibits), subject_(subject) {}
+/// The result of one check.
+struct Rating {
+  Line line;
+  std::vector<Basis> bases;  ///< This and the next member have an entry for each GPU.
+  std::vector<bool> is_unexplained;
 
-  void add_to(Dossier& out) && {
-    std::vector<Line>& lines = out.lines.emplace_back();
-    for (const Proof proof : clause_.proof)
-      lines.push_back(line_of(proof));
-    out.conclusions.push_back(sum_of(together_));
+  [[nodiscard]] State state_of(std::size_t gpu) const {
+    if (bases[gpu].differing() > 0) return is_unexplained[gpu] ? State::differs : State::explained;
+    constexpr std::array<State, 4> states{State::contradicted, State::missing, State::declared,
+                                          State::proved};
+    return states.at(static_cast<std::size_t>(bases[gpu].strength()));
+  }
+};
+
+/// Rates checks. Each GPU gets its best evidence, and the weakest GPU decides the state.
+class CheckRater {
+ public:
+  CheckRater(Dossier& dossier, const Serials& subject)
+      : dossier_(dossier), serials_(subject.begin(), subject.end()) {
+    for (std::size_t i = 0; i < dossier.differences.size(); ++i)
+      differences_[{dossier.differences[i].exhibit, dossier.differences[i].finding}] = i;
+  }
+
+  /// `clause` selects the written answers.
+  Rating rate(Proof proof, const std::string& clause = {}) {
+    Rating out;
+    out.line.proof = proof;
+    out.line.state = State::untestable;
+    if (!kind_of(proof).is_testable()) return out;
+    out.bases.assign(serials_.size(), Basis::not_shown());
+    out.is_unexplained.assign(serials_.size(), false);
+    for (std::size_t i = 0; i < dossier_.exhibits.size(); ++i)
+      take_exhibit(i, clause, out);
+    std::ranges::stable_sort(out.line.grounds, sorts_before);
+    const auto is_accepted = [&](const Exemption& one) {
+      return one.proof == proof && one.is_accepted();
+    };
+    if (std::ranges::any_of(dossier_.exemptions, is_accepted)) {
+      out.line.state = State::not_applicable;
+      out.bases.clear();
+      return out;
+    }
+    for (std::size_t gpu = 0; gpu < serials_.size(); ++gpu)
+      out.line.gpu_states.push_back(out.state_of(gpu));
+    out.line.state = *std::ranges::find_first_of(states_from_worst, out.line.gpu_states);
+    out.line.basis = sum_of(out.bases);
+    out.line.level = out.line.basis->level();
+    return out;
+  }
+
+  void add_clause(const Clause& clause) {
+    std::vector<Line>& lines = dossier_.lines.emplace_back();
+    std::vector<Basis> together;
+    for (const Proof proof : clause.proof) {
+      // Only written answers depend on the clause.
+      if (proof == Proof::statement || !ratings_.contains(proof))
+        ratings_[proof] = rate(proof, clause.id);
+      const Rating& rating = ratings_[proof];
+      lines.push_back(rating.line);
+      if (together.empty()) together = rating.bases;
+      for (std::size_t gpu = 0; gpu < rating.bases.size(); ++gpu)
+        together[gpu] = together[gpu].with(rating.bases[gpu]);
+    }
+    dossier_.conclusions.push_back(sum_of(together));
     // A written answer is shown with its clause even if the form did not ask for one.
-    if (std::ranges::find(clause_.proof, Proof::statement) != clause_.proof.end()) return;
-    Line written = line_of(Proof::statement);
+    if (std::ranges::count(clause.proof, Proof::statement) > 0) return;
+    Line written = rate(Proof::statement, clause.id).line;
     if (!written.grounds.empty()) lines.push_back(std::move(written));
   }
 
  private:
-  Line line_of(Proof proof) {
-    Line out;
-    out.proof = proof;
-    out.state = State::untestable;
-    if (!kind_of(proof).is_testable()) return out;
-    ByAccelerator each;
-    for (const std::string& serial : subject_)
-      each.emplace_hint(each.end(), serial, Basis::not_shown());
-    for (std::size_t i = 0; i < exhibits_.size(); ++i)
-      take(i, each, out);
-    std::ranges::stable_sort(out.grounds, sorts_before);
-    out.basis = sum_of(each);
-    out.state = state_of(*out.basis);
-    out.level = out.basis->level();
-    for (const auto& [serial, basis] : each) {
-      const auto [known, is_first] = together_.try_emplace(serial, basis);
-      if (!is_first) known->second = known->second.with(basis);
-    }
-    return out;
-  }
-
-  void take(std::size_t exhibit, ByAccelerator& each, Line& line) const {
-    for (const Finding& finding : exhibits_[exhibit].findings) {
-      if (!answers_clause(finding, line.proof, clause_.id)) continue;
-      line.grounds.push_back({exhibit, finding});
-      if (!finding.supports.empty() && exhibits_[exhibit].is_date_reported)
-        line.is_date_reported = true;
-      for (const Support& one : finding.supports)
-        each.at(one.serial) = each.at(one.serial).or_else(*one.basis);
+  void take_exhibit(std::size_t index, const std::string& clause, Rating& out) {
+    Exhibit& exhibit = dossier_.exhibits[index];
+    for (std::size_t i = 0; i < exhibit.findings.size(); ++i) {
+      Finding& finding = exhibit.findings[i];
+      if (finding.proof != out.line.proof || (!finding.clause.empty() && finding.clause != clause))
+        continue;
+      out.line.grounds.push_back({index, without_supports(finding)});
+      if (!finding.supports.empty() && exhibit.is_date_reported) out.line.is_date_reported = true;
+      const auto difference = differences_.find({index, i});
+      const bool is_unexplained = difference != differences_.end() &&
+                                  dossier_.differences[difference->second].explanations.empty();
+      take_supports(finding.supports, is_unexplained, out);
     }
   }
 
-  const Clause& clause_;
-  const std::vector<Exhibit>& exhibits_;
-  const Serials& subject_;
-  ByAccelerator together_;  ///< Combined over the lines so far.
+  void take_supports(const std::vector<Support>& supports, bool is_unexplained, Rating& out) const {
+    for (const Support& one : supports) {
+      const auto gpu = static_cast<std::size_t>(std::ranges::lower_bound(serials_, one.serial) -
+                                                serials_.begin());
+      out.bases.at(gpu) = out.bases.at(gpu).or_else(*one.basis);
+      if (is_unexplained && one.basis->differing() > 0) out.is_unexplained[gpu] = true;
+    }
+  }
+
+  Dossier& dossier_;
+  std::vector<std::string> serials_;  ///< Sorted.
+  /// The index of each difference, by those of its exhibit and finding.
+  std::map<std::pair<std::size_t, std::size_t>, std::size_t> differences_;
+  std::map<Proof, Rating> ratings_;
 };
+
+/// Rates the check `place` for one part of the declared location.
+Outcome<Line> rate_zone(const geo::Zone& zone, const Folder& folder, ExamineOptions options) {
+  options.place = DeclaredPlace{zone, zone.describe()};
+  DAYMARK_TRY(internal::Examined examined, internal::examine_with_subject(folder, options));
+  Dossier part;
+  part.exhibits = std::move(examined.exhibits);
+  Line out = CheckRater(part, examined.subject).rate(Proof::place).line;
+  out.grounds.clear();
+  return out;
+}
+
+/// A measurement can show that a host is not in one country without showing that it is in another.
+/// So if the whole location is not shown, the evidence is examined again for each of its parts.
+Outcome<std::vector<PlaceClaim>> place_claims_of(const geo::Zone& zone, const Line& whole,
+                                                 const Folder& folder,
+                                                 const ExamineOptions& options) {
+  const auto is_measured = [](const Ground& ground) { return !ground.finding.words[0].empty(); };
+  const bool needs_parts = zone.is_intersection() && whole.state != State::declared &&
+                           std::ranges::any_of(whole.grounds, is_measured);
+  std::span<const geo::Zone> parts(&zone, 1);
+  if (zone.is_intersection()) parts = std::get<std::vector<geo::Zone>>(zone.shape());
+  const geo::PlaceNames none;
+  std::vector<PlaceClaim> out;
+  for (const geo::Zone& part : parts) {
+    out.push_back(
+        {locate::claim_of(part, options.place_names ? *options.place_names : none), whole});
+    if (!needs_parts) continue;
+    DAYMARK_TRY(out.back().line, rate_zone(part, folder, options));
+  }
+  return out;
+}
 
 }  // namespace
 
@@ -176,6 +185,8 @@ std::string_view name_of(State state) {
     case State::declared: return "declared";
     case State::missing: return "missing";
     case State::differs: return "differs";
+    case State::explained: return "explained";
+    case State::not_applicable: return "not_applicable";
     case State::untestable: break;
   }
   return "untestable";
@@ -190,22 +201,23 @@ std::size_t count_of(const Dossier& dossier, State state) {
 
 Outcome<Dossier> make_dossier(Form form, const Folder& folder, const ExamineOptions& options) {
   Dossier out;
+  out.form = std::move(form);
   DAYMARK_TRY(internal::Examined examined, internal::examine_with_subject(folder, options));
   out.exhibits = std::move(examined.exhibits);
   const Serials& subject = examined.subject;
-  AnswerReader answers(form, out.exhibits, subject, options);
-  for (Exhibit& exhibit : out.exhibits) {
-    if (exhibit.kind != FileKind::answers) continue;
-    const auto content = folder.read(exhibit.name);
-    if (content) answers.read(exhibit, *content);
+  internal::read_statements(folder, subject, options, out);
+  CheckRater rater(out, subject);
+  for (const Clause& clause : out.form.clauses)
+    rater.add_clause(clause);
+  if (options.place && form_asks(out.form, Proof::place)) {
+    out.presence = rater.rate(Proof::stocktake).line;
+    DAYMARK_TRY(out.place_claims, place_claims_of(options.place->zone,
+                                                  rater.rate(Proof::place).line, folder, options));
   }
-  for (const Clause& clause : form.clauses)
-    ClauseEvaluator(clause, out.exhibits, subject).add_to(out);
   out.serials.assign(subject.begin(), subject.end());
   std::erase(out.serials, internal::unnamed_accelerator);
   out.named = options.serials;
   out.max_age = options.max_age;
-  out.form = std::move(form);
   out.as_of = options.as_of;
   out.trust = options.trust;
   out.files = options.files;

@@ -9,6 +9,7 @@
 #include "daymark/base/time.h"
 #include "daymark/dossier/dossier.h"
 #include "daymark/dossier/phrases_internal.h"
+#include "daymark/dossier/reply.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/basis.h"
 
@@ -63,6 +64,8 @@ class Printer {
             {"disclosure", paragraphs(disclosure_of(dossier_))},
             {"outside_control", std::move(control)},
             {"vulnerabilities", vulnerabilities()},
+            {"differences", differences()},
+            {"not_applicable", exemptions()},
             {"lines", counts()},
             {"clauses", std::move(clauses)},
             {"files", std::move(files)}};
@@ -83,7 +86,8 @@ class Printer {
   [[nodiscard]] OrderedJson counts() const {
     using enum State;
     OrderedJson out = OrderedJson::object();
-    for (const State state : {proved, declared, missing, untestable, contradicted, differs})
+    for (const State state :
+         {proved, declared, missing, untestable, contradicted, differs, explained, not_applicable})
       out[std::string(name_of(state))] = count_of(dossier_, state);
     return out;
   }
@@ -103,6 +107,40 @@ class Printer {
                      {"version", one.version},
                      {"fixed_in", one.fixed_in},
                      {"source", one.source}});
+    }
+    return out;
+  }
+
+  [[nodiscard]] OrderedJson statement(const Statement& one) const {
+    return {{"text", say(one.text)},
+            {"by", one.by},
+            {"file", dossier_.exhibits[one.exhibit].name},
+            {"files", one.files}};
+  }
+
+  [[nodiscard]] OrderedJson differences() const {
+    OrderedJson out = OrderedJson::array();
+    for (const Difference& one : dossier_.differences) {
+      const Exhibit& exhibit = dossier_.exhibits[one.exhibit];
+      const Finding& finding = exhibit.findings[one.finding];
+      out.push_back({{"id", one.id},
+                     {"proof", kind_of(finding.proof).name},
+                     {"file", exhibit.name},
+                     {"reason", reason(finding.reason)},
+                     {"serials", one.serials},
+                     {"explanations", OrderedJson::array()}});
+      for (const Statement& explanation : one.explanations)
+        out.back()["explanations"].push_back(statement(explanation));
+    }
+    return out;
+  }
+
+  [[nodiscard]] OrderedJson exemptions() const {
+    OrderedJson out = OrderedJson::array();
+    for (const Exemption& one : dossier_.exemptions) {
+      out.push_back({{"proof", kind_of(one.proof).name},
+                     {"reason", statement(one.reason)},
+                     {"refuted_by", text_or_nothing(one.refuted_by)}});
     }
     return out;
   }
@@ -167,6 +205,23 @@ class Printer {
   Language language_;
 };
 
+std::string reason_with_advice(Errc reason, Language language) {
+  const std::string advice = in_language(advice_on(reason), language);
+  return fmt::format("{}{}{}", sentence(reason, language),
+                     advice.empty() ? "" : phrase::sentence_separator.in(language), advice);
+}
+
+std::string differences_in_words(const Dossier& dossier, Language language) {
+  std::string out;
+  for (const Difference& one : dossier.differences) {
+    const Phrase& form = one.explanations.empty() ? phrase::todo_explain : phrase::named_difference;
+    out += sanitise(form.format(language, one.id, describe(one, dossier))) + "\n";
+    for (const Statement& said : one.explanations)
+      out += "  " + sanitise(phrase::explanation_form.format(language, said.by, said.text)) + "\n";
+  }
+  return out;
+}
+
 /// Lists the files that contradict a check, or that were meant to answer it but do not.
 std::string doubts_in_words(const Line& line, const Dossier& dossier, Language language) {
   std::string out;
@@ -176,7 +231,7 @@ std::string doubts_in_words(const Line& line, const Dossier& dossier, Language l
     const std::string place =
         line.proof == Proof::place ? in_language(ground.finding.words, language) : "";
     out += fmt::format("{:8}{}: {}{}\n", "", dossier.exhibits[ground.exhibit].name,
-                       sentence(ground.finding.reason, language),
+                       reason_with_advice(ground.finding.reason, language),
                        place.empty() ? "" : " (" + sanitise(place) + ")");
   }
   return out;
@@ -197,7 +252,7 @@ std::string to_text(const Dossier& dossier, Language language) {
   std::string out = say(summary_of(dossier)) + "\n";
   for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
     out += fmt::format("\n{}  {}\n  {}\n", dossier.form.clauses[i].id,
-                       say(dossier.form.clauses[i].text), say(conclusion_of(dossier, i)));
+                       say(dossier.form.clauses[i].text), sanitise(say(conclusion_of(dossier, i))));
     for (const Line& line : dossier.lines[i]) {
       const std::string extent = say(extent_of(line, dossier));
       out += fmt::format("    {} {}{}\n", pad_right(say(title_of(line.state)), 20),
@@ -205,7 +260,7 @@ std::string to_text(const Dossier& dossier, Language language) {
       out += doubts_in_words(line, dossier, language);
     }
   }
-  out += "\n";
+  out += "\n" + differences_in_words(dossier, language);
   for (const Translated& note : notes_of(dossier))
     out += sanitise(say(note)) + "\n";
   for (const auto& answer : outside_control_of(dossier))
@@ -216,7 +271,7 @@ std::string to_text(const Dossier& dossier, Language language) {
   }
   for (const Exhibit& exhibit : dossier.exhibits) {
     for (const Errc remark : unasked_remarks(dossier, exhibit))
-      out += fmt::format("{}: {}\n", exhibit.name, sentence(remark, language));
+      out += fmt::format("{}: {}\n", exhibit.name, reason_with_advice(remark, language));
     if (exhibit.problem == Errc{}) {
       if (exhibit.kind == FileKind::other)
         out += fmt::format("{}: {}\n", exhibit.name, say(title_of(exhibit.kind)));

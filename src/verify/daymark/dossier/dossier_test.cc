@@ -281,7 +281,7 @@ TEST(Dossier, BrokenAnswersAreShownAsSuch) {
   EXPECT_EQ(dossier.exhibits[1].problem, errc::dossier_attachment);
   EXPECT_EQ(dossier.exhibits[1].problem_words, "lost.pdf");
   EXPECT_EQ(dossier.exhibits[2].problem, errc::dossier_answers);
-  EXPECT_EQ(dossier.exhibits[3].problem, Errc{}) << "they are for another form";
+  EXPECT_EQ(dossier.exhibits[3].problem, errc::dossier_other_form) << "they are for another form";
   EXPECT_EQ(line_in(dossier, Proof::statement).grounds.size(), 1);
 }
 

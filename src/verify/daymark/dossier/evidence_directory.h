@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "daymark/dossier/dossier.h"
+#include "daymark/dossier/request.h"
 
 namespace daymark::dossier {
 
@@ -11,20 +11,14 @@ namespace daymark::dossier {
 /// are skipped. Errors: errc::file_not_opened.
 [[nodiscard]] Outcome<Folder> open_evidence(const std::string& path);
 
-/// The file in the copy that lists the serials that the submitter named.
-inline constexpr const char* serials_file = "dossier-serials.csv";
+/// Checks that `file` is neither the page nor in its copy of the evidence. Errors:
+/// errc::dossier_todo_sent.
+[[nodiscard]] Outcome<void> check_not_sent(const std::string& file, const std::string& page);
 
-struct DossierPaths {
-  std::string evidence;  ///< The directory that was examined.
-  std::string page;
-  std::string form;  ///< The user's own form, or empty for a built-in one.
-};
-
-/// Copies the evidence, the trusted keys and the form to PAGE.files, adds SHA256SUMS, and returns
-/// the directory's name. An earlier copy is replaced. Errors: errc::dossier_foreign_folder if
-/// something else has that name, errc::file_not_written, and errc::file_not_read if a file has
-/// changed since it was examined.
-[[nodiscard]] Outcome<std::string> write_evidence(const Dossier& dossier,
-                                                  const DossierPaths& paths);
+/// Writes the files of copy_evidence() to a directory beside `page` whose name ends in .files, and
+/// returns that name. An earlier copy is replaced. Errors: errc::dossier_foreign_folder if
+/// something else has that name, errc::file_not_written, and those of copy_evidence().
+[[nodiscard]] Outcome<std::string> write_evidence(const Dossier& dossier, const Request& request,
+                                                  const Folder& evidence, const std::string& page);
 
 }  // namespace daymark::dossier

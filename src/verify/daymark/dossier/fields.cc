@@ -53,7 +53,7 @@ Outcome<Translated> translated_field(const JsonNode& object, std::string_view na
     DAYMARK_TRY(const std::string text, text_field(object, name, presence));
     return in_every_language(text);
   }
-  constexpr std::array<std::string_view, 3> tags{"en", "zh-Hans", "zh-Hant"};
+  const auto& tags = language_tags;
   Translated out;
   for (std::size_t i = 0; i < tags.size(); ++i) {
     if (!field->has(tags.at(i))) {

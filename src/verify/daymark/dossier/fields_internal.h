@@ -1,6 +1,7 @@
-// Reads the fields that forms and answers files have in common.
+// Reads the fields that forms, answers files and manifests have in common.
 #pragma once
 
+#include <array>
 #include <string>
 #include <string_view>
 
@@ -8,6 +9,11 @@
 #include "daymark/base/phrase.h"
 
 namespace daymark::dossier::internal {
+
+inline constexpr std::string_view answers_format = "daymark answers v2";
+
+/// In the order of Language.
+inline constexpr std::array<std::string_view, 3> language_tags{"en", "zh-Hans", "zh-Hant"};
 
 /// Parses JSON in UTF-8 or UTF-16. All errors, even those of syntax, have the code of `file`.
 [[nodiscard]] Outcome<JsonDocument> parse_document(std::string_view text, const JsonFile& file);

@@ -4,16 +4,15 @@
 #include <filesystem>
 #include <ranges>
 
+#include <fmt/format.h>
+
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/base/time.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/evidence_directory.h"
 #include "daymark/geo/borders.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/report/page.h"
 
 namespace daymark::dossier {
 
@@ -156,30 +155,23 @@ Outcome<std::map<std::string, std::string>> serials_of(const stocktake::Inventor
   return out;
 }
 
-std::string remake_command(const Dossier& made, const std::string& form, const std::string& max_age,
-                           Language language) {
-  const std::string name = is_built_in_form(form) ? form : fs::path(form).filename().string();
-  std::string out = fmt::format("daymark dossier --form {} --from . --as-of {}", shell_word(name),
-                                to_rfc3339(made.as_of));
-  for (const Digest& charter : made.trust.charters)
-    out += " --trust " + to_hex(charter);
-  for (const ChipId& chip : made.trust.chips)
-    out += " --trust " + to_hex(chip.view());
-  for (const TrustedKey& key : made.trust.keys)
-    out += " --trust " + shell_word(key.file);
-  for (const auto& [option, given] : made.files.by_option())
-    out += " " + option + " " + shell_word(given.file);
-  if (!made.place.empty()) out += " --location " + shell_word(made.place);
-  const std::string serials = made.named.empty() ? "" : serials_file;
-  for (const auto& [option, value] :
-       {std::pair("--serials", serials), std::pair("--max-age", max_age),
-        std::pair("--submitter", made.submitter), std::pair("--recipient", made.recipient)}) {
-    if (value.empty()) continue;
-    // shell_word would take a leading hyphen for the name of a file.
-    out += " " +
-           (option + (value.starts_with('-') ? shell_word("=" + value) : " " + shell_word(value)));
-  }
-  return out + fmt::format(" --lang {} --out ../again.html", report::language_tag(language));
+Outcome<void> choose_form(const std::string& name, Request& out) {
+  out.form = fs::path(name).filename().string();
+  if (is_built_in_form(name)) return {};
+  DAYMARK_TRY(out.own_form, read_file(name, form_size_max));
+  return {};
+}
+
+ShippedData shipped_data_in(const std::string& data,
+                            std::shared_ptr<const geo::PlaceNames> place_names) {
+  const auto built_in_form = [data](const std::string& name) -> Outcome<Form> {
+    if (!is_built_in_form(name)) return refuse(errc::dossier_form_unknown, name);
+    return load_form(name, data + "/dossier");
+  };
+  const auto location = [data](const std::string& text) {
+    return parse_location(text, data + "/borders/countries.txt");
+  };
+  return {built_in_form, location, std::move(place_names)};
 }
 
 }  // namespace daymark::dossier

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/dossier/dossier.h"
+#include "daymark/dossier/request.h"
 #include "daymark/inventory/stocktake/inventory_list.h"
 
 namespace daymark::dossier {
@@ -43,9 +43,11 @@ namespace daymark::dossier {
 [[nodiscard]] Outcome<std::map<std::string, std::string>> serials_of(
     const stocktake::InventoryList& list, const std::string& path);
 
-/// The command that recreates the page when it is run in the copy of the evidence. `form` and
-/// `max_age` are the options as they were typed; `max_age` may be empty.
-[[nodiscard]] std::string remake_command(const Dossier& made, const std::string& form,
-                                         const std::string& max_age, Language language);
+/// Sets the form of the request, and reads it if `name` is a path. Errors: those of read_file().
+[[nodiscard]] Outcome<void> choose_form(const std::string& name, Request& out);
+
+/// The directory `data` contains dossier/ and borders/, which are read when they are needed.
+[[nodiscard]] ShippedData shipped_data_in(const std::string& data,
+                                          std::shared_ptr<const geo::PlaceNames> place_names);
 
 }  // namespace daymark::dossier

@@ -62,18 +62,6 @@ TEST(DossierInputs, ParsesACircleOrACountry) {
     EXPECT_EQ(parse_location(wrong, borders).error().error.code, errc::dossier_place) << wrong;
 }
 
-TEST(DossierInputs, TheRemakeCommandQuotesItsValues) {
-  Dossier made;
-  made.as_of = testing::december_options().as_of;
-  made.named = {{"A1", "H20"}};
-  made.submitter = "Site Ltd";
-  made.recipient = "-x";
-  EXPECT_EQ(remake_command(made, "forms/mine.json", "30d", Language::simplified_chinese),
-            "daymark dossier --form mine.json --from . --as-of 2026-12-25T00:00:00Z "
-            "--serials dossier-serials.csv --max-age 30d --submitter 'Site Ltd' --recipient=-x "
-            "--lang zh-Hans --out ../again.html");
-}
-
 TEST_F(DossierFiles, TrustedKeysAreNamedAsInTheEvidence) {
   Trust trust;
   for (const std::string& text :
@@ -110,17 +98,19 @@ TEST_F(DossierFiles, TheCopyOmitsSecretKeysAndSurvivesAFailedRun) {
   Dossier dossier;
   add_exhibit(dossier, "gpu.bundle", FileKind::bundle);
   add_exhibit(dossier, "owner.key", FileKind::secret_key);
-  const DossierPaths paths{path("in"), path("page.html"), ""};
-  ASSERT_EQ(write_evidence(dossier, paths).value(), path("page.files"));
+  const Folder evidence = open_evidence(path("in")).value();
+  ASSERT_EQ(write_evidence(dossier, {}, evidence, path("page.html")).value(), path("page.files"));
   EXPECT_EQ(read_text(path("page.files/SHA256SUMS")).value(),
             to_hex(dossier.exhibits[0].sha256) + "  gpu.bundle\n");
   EXPECT_FALSE(std::filesystem::exists(path("page.files/owner.key")));
 
   put("in/gpu.bundle", "changed");
-  EXPECT_EQ(write_evidence(dossier, paths).error().error.code, errc::file_not_read);
+  EXPECT_EQ(write_evidence(dossier, {}, evidence, path("page.html")).error().error.code,
+            errc::file_not_read);
   EXPECT_EQ(read_text(path("page.files/gpu.bundle")).value(), "gpu.bundle");
   std::filesystem::remove(path("page.files/SHA256SUMS"));
-  EXPECT_EQ(write_evidence(dossier, paths).error().error.code, errc::dossier_foreign_folder);
+  EXPECT_EQ(write_evidence(dossier, {}, evidence, path("page.html")).error().error.code,
+            errc::dossier_foreign_folder);
 }
 
 }  // namespace

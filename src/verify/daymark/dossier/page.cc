@@ -1,5 +1,8 @@
 #include "daymark/dossier/page.h"
 
+#include <algorithm>
+#include <span>
+
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
@@ -61,8 +64,17 @@ std::string clause_html(std::size_t number, const Dossier& dossier) {
     out += fmt::format("<blockquote>{}</blockquote>", escape(clause.quote));
   if (!clause.note[0].empty())
     out += fmt::format("<p class=\"note\">{}</p>", translated_html(clause.note));
-  for (const Line& line : dossier.lines[number])
-    out += internal::line_html(line, dossier);
+  for (const Line& line : dossier.lines[number]) {
+    const auto asks = [&](const Clause& one) {
+      return std::ranges::count(one.proof, line.proof) > 0;
+    };
+    const auto& clauses = dossier.form.clauses;
+    const auto first =
+        static_cast<std::size_t>(std::ranges::find_if(clauses, asks) - clauses.begin());
+    out += line.proof == Proof::statement || first == number
+               ? internal::line_html(line, dossier)
+               : internal::repeated_line_html(line, first + 1, dossier);
+  }
   return out + "</section>\n";
 }
 
@@ -87,7 +99,8 @@ std::string page_of(const Dossier& dossier, const PageFrame& frame) {
                   translated_html(dossier.form.title), internal::cover_html(dossier));
   if (!dossier.form.status[0].empty())
     out += fmt::format("<p class=\"soft\">{}</p>\n", translated_html(dossier.form.status));
-  out += facts_html(dossier) + internal::overview_html(dossier) + internal::legend_html();
+  out += facts_html(dossier) + internal::overview_html(dossier) + internal::legend_html() +
+         internal::differences_html(dossier);
   for (std::size_t i = 0; i < dossier.form.clauses.size(); ++i)
     out += clause_html(i, dossier);
   out += outside_control_html(dossier) + internal::limits_html() +
@@ -95,7 +108,8 @@ std::string page_of(const Dossier& dossier, const PageFrame& frame) {
   const report::Page page{.style = report::PageStyle::dossier,
                           .title = in_language(dossier.form.title, frame.first),
                           .language = frame.first,
-                          .has_language_switch = true};
+                          .has_language_switch = true,
+                          .head_html = frame.manifest_html};
   return page.render(out);
 }
 

@@ -1,4 +1,4 @@
-// The cover page of a dossier: parties, conclusions, disclosures and a signature line.
+// The cover page of a dossier: parties, answers, disclosures and a signature line.
 #include <algorithm>
 #include <span>
 
@@ -8,6 +8,7 @@
 #include "daymark/base/time.h"
 #include "daymark/dossier/page_internal.h"
 #include "daymark/dossier/phrases_internal.h"
+#include "daymark/dossier/reply.h"
 #include "daymark/evidence/basis.h"
 
 namespace daymark::dossier::internal {
@@ -43,17 +44,42 @@ std::string parties_html(const Dossier& dossier) {
          row(phrase::as_of_label, translated_html(time)) + "</dl>\n";
 }
 
-std::string conclusions_html(const Dossier& dossier) {
-  std::string out = heading(phrase::conclusions_title) + "<p><b>" +
-                    translated_html(summary_of(dossier)) + "</b></p>";
-  for (const Translated& note : notes_of(dossier))
-    out += "<p>" + translated_html(note) + "</p>\n";
-  out += "<ol>";
-  for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
-    out += fmt::format("<li><b>{}</b><br>{}</li>\n", translated_html(dossier.form.clauses[i].text),
-                       translated_html(conclusion_of(dossier, i)));
+/// A difference or an invalid file may concern a check that no question has.
+std::string warnings_html(const Dossier& dossier) {
+  std::string out;
+  if (const std::size_t files = adverse_files(dossier); files > 0)
+    out += "<p><b>" + translated_html(phrase::adverse_warning.format_all(files)) + "</b></p>\n";
+  if (!dossier.differences.empty()) {
+    const auto open = std::ranges::count_if(
+        dossier.differences, [](const Difference& one) { return one.explanations.empty(); });
+    out +=
+        "<p><b>" +
+        translated_html(phrase::differences_warning.format_all(dossier.differences.size(), open)) +
+        "</b></p>\n";
   }
-  return out + "</ol><p class=\"soft\">" + translated_html(phrase::conclusions_note) + "</p>\n";
+  return out;
+}
+
+std::string answers_html(const Dossier& dossier) {
+  std::string out = heading(phrase::answers_title) + warnings_html(dossier) + "<ol>";
+  for (std::size_t i = 0; i < dossier.lines.size(); ++i) {
+    out += "<li><b>" + translated_html(dossier.form.clauses[i].text) + "</b>";
+    for (const Translated& sentence : reply_to(dossier, i))
+      out += "<p>" + translated_html(sentence) + "</p>";
+    out += "</li>\n";
+  }
+  return out + "</ol>\n";
+}
+
+std::string caveats_html(const Dossier& dossier) {
+  std::vector<Translated> notes = notes_of(dossier);
+  if (std::ranges::any_of(distinct_checks(dossier), &Line::is_date_reported))
+    notes.push_back(phrase::date_note);
+  notes.push_back(phrase::answers_note);
+  std::string out = heading(phrase::caveats_title) + "<ul>";
+  for (const Translated& note : notes)
+    out += "<li>" + translated_html(note) + "</li>\n";
+  return out + "</ul>\n";
 }
 
 std::string vulnerabilities_html(const Dossier& dossier) {
@@ -88,8 +114,9 @@ std::string cover_html(const Dossier& dossier) {
   for (const Translated& text : disclosure_of(dossier))
     disclosure += "<p>" + translated_html(text) + "</p>\n";
   if (!disclosure.empty()) disclosure.insert(0, heading(phrase::disclosure_title));
-  return parties_html(dossier) + conclusions_html(dossier) + vulnerabilities_html(dossier) +
-         disclosure + "<p class=\"seal\">" + translated_html(phrase::seal_label) + "</p>\n";
+  return parties_html(dossier) + answers_html(dossier) + vulnerabilities_html(dossier) +
+         caveats_html(dossier) + disclosure + "<p class=\"seal\">" +
+         translated_html(phrase::seal_label) + "</p>\n";
 }
 
 }  // namespace daymark::dossier::internal

@@ -13,16 +13,20 @@ namespace daymark::dossier::internal {
   return report::heading_html(report::translated_html(title));
 }
 
-/// A state badge, with a symbol that also works without colour. `text` is HTML.
+/// The symbol of a state, which also works without colour.
+[[nodiscard]] std::string_view mark_of(State state);
+
+/// A state badge with its symbol. `text` is HTML.
 [[nodiscard]] std::string mark_html(State state, const std::string& text);
 
 /// The badge of a line, with its GPU count, level and date.
 [[nodiscard]] std::string state_html(const Line& line, const Dossier& dossier);
 
-/// The submitter, the recipient, the GPUs and the conclusions.
+/// The submitter, the recipient, the GPUs and the answer to each question.
 [[nodiscard]] std::string cover_html(const Dossier& dossier);
 
-/// The serials, the files and the shell commands. `remake` is the command that recreates the page.
+/// The result of each GPU, the files and the shell commands. `remake` is the command that recreates
+/// the page.
 [[nodiscard]] std::string annexes_html(const Dossier& dossier, const std::string& remake);
 
 /// An overview of all clauses and their states.
@@ -30,6 +34,13 @@ namespace daymark::dossier::internal {
 
 /// One check of a clause, with its evidence.
 [[nodiscard]] std::string line_html(const Line& line, const Dossier& dossier);
+
+/// A check whose evidence is shown with the clause of this number.
+[[nodiscard]] std::string repeated_line_html(const Line& line, std::size_t clause_number,
+                                             const Dossier& dossier);
+
+/// Every difference with its explanations. It is empty if there is none.
+[[nodiscard]] std::string differences_html(const Dossier& dossier);
 
 /// Explains the states and evidence levels.
 [[nodiscard]] std::string legend_html();

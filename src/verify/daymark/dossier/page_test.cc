@@ -60,7 +60,7 @@ TEST(DossierPage, TheCoverHasPartiesSerialsConclusionsAndVulnerabilities) {
   const std::string page = page_of(dossier, {});
   const std::string cover = page.substr(0, page.find("class=\"seal\""));
   for (const char* part : {"Site &lt;Ltd&gt;", "The ministry", "3, taken from the evidence: ",
-                           "A1, A2", "2026-12-25 00:00 UTC", "is incomplete for 3 of 3",
+                           "A1, A2", "2026-12-25 00:00 UTC", "is incomplete for all 3 GPUs",
                            "CVE-2025-23244</td><td>nvidia-driver 570.86.15</td><td>570.133.07",
                            "can itself locate and suspend", "can order a suspension: owner + "})
     EXPECT_TRUE(cover.contains(part)) << part;

@@ -76,6 +76,16 @@ const std::array<ProofKind, 17> all_kinds{{
 
 }  // namespace
 
+bool can_be_inapplicable(const ProofKind& kind) {
+  return kind.is_testable() && kind.proof != Proof::statement;
+}
+
+bool needs_enrolment(Proof proof) {
+  using enum Proof;
+  return std::ranges::count(std::array{custody, usage, licence, commands, outside_control}, proof) >
+         0;
+}
+
 std::span<const ProofKind> proof_kinds() {
   return all_kinds;
 }

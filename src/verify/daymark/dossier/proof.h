@@ -43,6 +43,12 @@ struct ProofKind {
   [[nodiscard]] bool is_testable() const { return commands.data() != nullptr; }
 };
 
+/// True if a submitter may declare the check not applicable.
+[[nodiscard]] bool can_be_inapplicable(const ProofKind& kind);
+
+/// True if only GPUs that are enrolled under a charter have evidence for the check.
+[[nodiscard]] bool needs_enrolment(Proof proof);
+
 /// All checks, in the order of Proof.
 [[nodiscard]] std::span<const ProofKind> proof_kinds();
 

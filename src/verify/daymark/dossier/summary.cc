@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"
 #include "daymark/evidence/basis.h"
 
@@ -17,14 +18,9 @@ namespace {
 
 using evidence::Basis;
 
-const std::array<Translated, 6> state_titles{{phrase::contradicted, phrase::proved,
-                                              phrase::reported, phrase::not_shown,
-                                              phrase::untestable, phrase::differs}};
-
-/// Indexed by evidence::Strength.
-constexpr std::array conclusion_forms{phrase::conclusion_contradicted,
-                                      phrase::conclusion_incomplete, phrase::conclusion_reported,
-                                      phrase::conclusion_proved};
+const std::array<Translated, 8> state_titles{
+    {phrase::contradicted, phrase::proved, phrase::reported, phrase::not_shown, phrase::untestable,
+     phrase::differs, phrase::explained, phrase::not_applicable}};
 
 template <class Say>
 Translated in_each_language(const Say& say) {
@@ -32,29 +28,21 @@ Translated in_each_language(const Say& say) {
           say(Language::traditional_chinese)};
 }
 
-/// For example, "not shown: a stocktake, monthly usage".
-std::string lines_in_state(const std::vector<Line>& lines, State state, Language language) {
-  std::string titles;
-  for (const Line& line : lines) {
-    if (line.state != state) continue;
-    std::string title = in_language(kind_of(line.proof).title, language);
-    title.front() = ascii_lower(title.front());
-    titles.append(titles.empty() ? "" : phrase::item_separator.in(language)).append(title);
+/// Says what the dossier shows about enrolment, if it has no recent bundle.
+Translated enrolment_in_words(const Dossier& dossier) {
+  const auto is_charter = [](const Exhibit& one) {
+    return one.kind == FileKind::charter && counts(one);
+  };
+  if (std::ranges::any_of(dossier.exhibits, is_charter))
+    return sentences_of(errc::dossier_charter_file);
+  for (const Exemption& one : dossier.exemptions) {
+    if (one.proof == Proof::outside_control && one.is_accepted())
+      return phrase::not_governed_text.format_all(one.reason.text);
   }
-  if (titles.empty()) return titles;
-  return phrase::lines_form.format(language, title_of(state), titles);
+  return phrase::no_charter_text;
 }
 
-std::string verdict_in_words(const Dossier& dossier, const Basis& basis, Language language) {
-  if (basis.asked() == 0) return phrase::no_test_form.format(language);
-  const evidence::Strength weakest = basis.strength();
-  const bool differs = weakest == evidence::Strength::not_shown && basis.is_adverse();
-  const std::string share = phrase::share_form.format(
-      language, differs ? basis.differing() : basis.count(weakest), basis.asked());
-  const Phrase& form =
-      differs ? phrase::conclusion_differs : conclusion_forms.at(static_cast<std::size_t>(weakest));
-  return form.format(language, dossier.serials.empty() ? "" : share);
-}
+}  // namespace
 
 bool form_asks(const Form& form, Proof proof) {
   return std::ranges::any_of(form.clauses, [&](const Clause& clause) {
@@ -62,7 +50,10 @@ bool form_asks(const Form& form, Proof proof) {
   });
 }
 
-}  // namespace
+bool is_sent(const Exhibit& exhibit) {
+  using enum FileKind;
+  return exhibit.kind != secret_key && exhibit.kind != public_key && exhibit.kind != other;
+}
 
 const Translated& title_of(State state) {
   return state_titles.at(static_cast<std::size_t>(state));
@@ -96,23 +87,64 @@ Translated summary_of(const Dossier& dossier) {
         describe_source(all, language), dossier.serials.size() == 1 ? "" : "s");
     if (count_of(dossier, differs) > 0)
       out += phrase::differs_form.format(language, count_of(dossier, differs));
-    return adverse == 0 ? out : out + phrase::adverse_form.format(language, adverse);
+    if (count_of(dossier, explained) > 0)
+      out += phrase::explained_form.format(language, count_of(dossier, explained));
+    if (count_of(dossier, not_applicable) > 0)
+      out += phrase::not_applicable_form.format(language, count_of(dossier, not_applicable));
+    return adverse == 0 ? out
+                        : out.append(phrase::sentence_separator.in(language)) +
+                              phrase::adverse_warning.format(language, adverse);
   });
 }
 
-Translated conclusion_of(const Dossier& dossier, std::size_t clause) {
-  if (clause >= dossier.conclusions.size()) return {};
-  const Basis& basis = *dossier.conclusions[clause];
-  const std::vector<Line>& lines = dossier.lines[clause];
-  return in_each_language([&](Language language) {
-    using enum State;
-    std::vector<std::string> parts;
-    for (const State state : {contradicted, differs, proved, declared, missing, untestable})
-      parts.push_back(lines_in_state(lines, state, language));
-    std::erase(parts, "");
-    return phrase::with_lines_form.format(language, verdict_in_words(dossier, basis, language),
-                                          fmt::join(parts, phrase::group_separator.in(language)));
-  });
+std::size_t count_of(const Line& line, State state) {
+  return static_cast<std::size_t>(std::ranges::count(line.gpu_states, state));
+}
+
+std::vector<const Line*> distinct_checks(const Dossier& dossier) {
+  std::set<Proof> seen{Proof::statement};
+  std::vector<const Line*> out;
+  for (const std::vector<Line>& lines : dossier.lines) {
+    for (const Line& line : lines)
+      if (seen.insert(line.proof).second) out.push_back(&line);
+  }
+  return out;
+}
+
+Translated describe(const Difference& difference, const Dossier& dossier) {
+  constexpr std::size_t serials_shown_max = 16;
+  const Exhibit& exhibit = dossier.exhibits[difference.exhibit];
+  const Finding& finding = exhibit.findings[difference.finding];
+  const std::size_t count = difference.serials.size();
+  const auto first = std::span(difference.serials).first(std::min(count, serials_shown_max));
+  const std::string serials =
+      fmt::format("{}{}", fmt::join(first, ", "), count > first.size() ? ", …" : "");
+  return phrase::difference_form.format_all(
+      kind_of(finding.proof).title, sentences_of(finding.reason), exhibit.name, count, serials);
+}
+
+Translated describe_refuted(const Exemption& exemption) {
+  return phrase::refuted_form.format_all(kind_of(exemption.proof).title, exemption.refuted_by);
+}
+
+Translated advice_on(Errc reason) {
+  if (reason == errc::dossier_stranger || reason == errc::dossier_unchecked)
+    return phrase::advice_trust;
+  if (reason == errc::dossier_region_unnamed) return phrase::advice_location;
+  if (reason == errc::dossier_beacon_place) return phrase::advice_beacon;
+  if (reason == errc::dossier_rehearsal) return phrase::advice_simulation;
+  if (reason == errc::dossier_too_old) return phrase::advice_age;
+  if (reason == errc::dossier_later) return phrase::advice_date;
+  return {};
+}
+
+bool is_beyond_explanation(const Finding& finding) {
+  const auto differs = [](const Support& one) { return one.basis->differing() > 0; };
+  const auto is_contradicted = [](const Support& one) {
+    return one.basis->strength() == evidence::Strength::contradicted;
+  };
+  return std::ranges::any_of(finding.supports, is_contradicted) ||
+         (finding.bearing == Bearing::denies && std::ranges::none_of(finding.supports, differs));
 }
 
 Translated extent_of(const Line& line, const Dossier& dossier) {
@@ -126,7 +158,9 @@ Translated extent_of(const Line& line, const Dossier& dossier) {
   // Count the GPUs that are in the line's state.
   std::size_t count = basis.count(basis.strength());
   if (line.state == State::declared) count = basis.shown();
-  if (line.state == State::differs) count = basis.differing();
+  if (line.state == State::differs || line.state == State::explained ||
+      line.state == State::missing)
+    count = count_of(line, line.state);
   return in_each_language([&](Language language) {
     std::string out = phrase::count_form.format(language, count, basis.asked());
     if (line.state == State::missing) return out;
@@ -139,7 +173,7 @@ std::vector<Translated> disclosure_of(const Dossier& dossier) {
   std::set<Translated> powers;
   for (const Exhibit& exhibit : dossier.exhibits)
     if (!exhibit.powers[0].empty() && counts(exhibit)) powers.insert(exhibit.powers);
-  if (powers.empty()) powers.insert(phrase::no_charter_text);
+  if (powers.empty()) powers.insert(enrolment_in_words(dossier));
   std::vector<Translated> out{dossier.form.disclosure};
   out.insert(out.end(), powers.begin(), powers.end());
   return out;
@@ -170,11 +204,14 @@ std::vector<KnownVulnerability> vulnerabilities_of(const Dossier& dossier) {
 }
 
 std::size_t adverse_files(const Dossier& dossier) {
-  return static_cast<std::size_t>(
-      std::ranges::count_if(dossier.exhibits, [](const Exhibit& exhibit) {
-        return std::ranges::find(exhibit.findings, Bearing::denies, &Finding::bearing) !=
-               exhibit.findings.end();
-      }));
+  std::set<std::size_t> out;
+  for (std::size_t i = 0; i < dossier.exhibits.size(); ++i)
+    if (std::ranges::any_of(dossier.exhibits[i].findings, is_beyond_explanation)) out.insert(i);
+  for (const Difference& one : dossier.differences)
+    if (one.explanations.empty()) out.insert(one.exhibit);
+  for (const Exemption& one : dossier.exemptions)
+    if (!one.is_accepted()) out.insert(one.reason.exhibit);
+  return out.size();
 }
 
 std::set<Errc> unasked_remarks(const Dossier& dossier, const Exhibit& exhibit) {
