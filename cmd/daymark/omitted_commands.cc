@@ -158,6 +158,12 @@ Outcome<locate::Observation> observe_results(const LocateOptions& /*options*/,
   return refuse(errc::command_not_built, "locate --results");
 }
 
+Outcome<std::vector<locate::Location>> locate_records(const LocateOptions& /*options*/,
+                                                      const locate::LocationQuery& /*query*/,
+                                                      const geo::PlaceNames& /*names*/) {
+  return refuse(errc::command_not_built, "locate --record");
+}
+
 std::jthread watch_register_outage(const std::string& /*home*/, Clock& /*clock*/) {
   return {};
 }

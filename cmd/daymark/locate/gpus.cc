@@ -1,4 +1,4 @@
-// daymark locate --chip|--all|--bundle|--results: says where GPUs are.
+// daymark locate --chip|--all|--bundle|--record|--results: says where GPUs are.
 #include <algorithm>
 
 #include "common/arguments.h"
@@ -20,7 +20,7 @@ Outcome<locate::Observation> observe_bundle_file(const LocateOptions& options,
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.bundle, bundle::bundle_size_max));
   std::optional<Digest> trust;
   if (!options.trust.empty()) {
-    DAYMARK_TRY(trust, hex_argument<32>("--trust", options.trust));
+    DAYMARK_TRY(trust, hex_argument<32>("--trust", options.trust.front()));
   }
   const bundle::BundleVerdict verdict = bundle::verify_bundle(bytes, trust);
   if (verdict.result == bundle::BundleResult::refused)
@@ -54,16 +54,24 @@ Outcome<std::vector<locate::Observation>> observe_gpus(const LocateOptions& opti
   return fleet.observe_all();
 }
 
+Outcome<std::vector<locate::Location>> locations_of(const LocateOptions& options,
+                                                    const locate::LocationQuery& query,
+                                                    const geo::PlaceNames& names,
+                                                    const Session& session) {
+  if (!options.records.empty()) return locate_records(options, query, names);
+  DAYMARK_TRY(auto observations, observe_gpus(options, query.speed, session));
+  for (locate::Observation& one : observations)
+    one.faults = options.faults.value_or(one.faults);
+  return locate::find_locations(std::move(observations), query, names);
+}
+
 }  // namespace
 
 Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session) {
   DAYMARK_TRY(locate::LocationQuery query, query_of(options));
-  DAYMARK_TRY(auto observations, observe_gpus(options, query.speed, session));
   query.now = session.clock()->now();
-  for (locate::Observation& one : observations)
-    one.faults = options.faults.value_or(one.faults);
   const geo::PlaceNames names = shipped_place_names();
-  DAYMARK_TRY(const auto locations, locate::find_locations(std::move(observations), query, names));
+  DAYMARK_TRY(const auto locations, locations_of(options, query, names, session));
   if (!options.svg.empty()) {
     DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
     const report::MapScene scene =
@@ -71,7 +79,7 @@ Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session) 
     DAYMARK_CHECK(write_text(options.svg, report::map_svg(scene, borders, session.language())));
   }
   const locate::LocationPrinter printer{&names, session.language(), session.clock()->now()};
-  if (!options.all) {
+  if (!options.all && options.records.empty()) {
     session.print(printer.json(locations.front()), printer.text(locations.front()));
   } else if (session.json()) {
     nlohmann::ordered_json items = nlohmann::ordered_json::array();

@@ -1,6 +1,5 @@
 // daymark locate: the options of the command, which says where a GPU or another node is.
 #include "common/commands.h"
-#include "common/data_files.h"
 #include "common/home.h"
 #include "locate/options.h"
 #include "locate/subcommands.h"
@@ -23,16 +22,28 @@ void add_gpu_sources(CLI::App& command, LocateOptions& options) {
   CLI::Option* bundle =
       command.add_option("--bundle", options.bundle, "Locate the GPU of this bundle, offline")
           ->excludes(chip, all, charter);
+  CLI::Option* records =
+      command
+          .add_option(
+              "--record", options.records,
+              "Locate the GPUs of these stocktake records, offline; the newest evidence decides")
+          ->excludes(chip, all, charter, bundle);
   command
       .add_option("--trust", options.trust,
-                  "Fingerprint of the charter that you trust, for --bundle")
-      ->needs(bundle);
+                  "For --bundle, the fingerprint of the charter that you trust. For --record, the "
+                  "public key file of a beacon, which can be repeated")
+      ->allow_extra_args(false);
+  command
+      .add_option(
+          "--simulation-root", options.simulation_root,
+          "For simulations: verify records against this root certificate (PEM), not NVIDIA's")
+      ->needs(records);
   CLI::Option* results =
       command
           .add_option("--results", options.results,
                       "Use these result files of RIPE Atlas or Globalping, or the directory that "
                       "`daymark locate probe` wrote")
-          ->excludes(all, bundle, charter);
+          ->excludes(all, bundle, charter, records);
   command
       .add_option("--certificate", options.certificate,
                   "The file from `daymark locate respond`. Without it, only ping results are used")
@@ -48,7 +59,7 @@ void add_table_source(CLI::App& command, LocateOptions& options) {
       command
           .add_option("--nodes", options.nodes,
                       "CSV file of nodes, with the columns id,lat,lon,city,country")
-          ->excludes("--chip", "--all", "--bundle", "--results");
+          ->excludes("--chip", "--all", "--bundle", "--results", "--record");
   command
       .add_option("--rtt", options.rtt,
                   "CSV file of round-trip times, with the columns src,dst,min_rtt_ms")
@@ -74,22 +85,9 @@ void add_question(CLI::App& command, LocateOptions& options) {
       command.add_option("--within", options.within_km, "Radius of the --near circle, in km");
   near->needs(within);
   within->needs(near);
-  command
-      .add_option("--country", options.country,
-                  "Check that the location is in these countries: ISO 3166 codes, or the groups "
-                  "D:1, D:4 and D:5 of the US export rules, separated by commas")
-      ->delimiter(',')
-      ->allow_extra_args(false)
-      ->excludes(near);
-  command
-      .add_option(
-          "--not-country", options.not_country,
-          "Check that the location is outside all these countries or groups (CN is mainland China)")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-  command.add_option("--max-age", options.max_age, "Maximum age of a measurement that counts")
-      ->capture_default_str()
-      ->excludes("--nodes");
+  add_country_options(command, options);
+  near->excludes("--country");
+  command.get_option("--max-age")->excludes("--nodes");
   command
       .add_option("--speed", options.speed,
                   "One-way signal speed: fiber, light, or a number in km per ms")
@@ -99,10 +97,16 @@ void add_question(CLI::App& command, LocateOptions& options) {
       "Number of beacon operators or other landmarks that may be dishonest "
       "(default: the charter's for beacons, 1 network of public probes, 0 for tables)");
   command.add_option("--svg", options.svg, "Write a map to this SVG file");
+  command.get_option("--faults")->excludes("--record");
   command.add_option("--borders", options.borders, "File of country borders");
 }
 
 void check_required(const LocateOptions& options) {
+  if (!options.records.empty()) return;
+  if (!options.trust.empty() && options.bundle.empty())
+    throw CLI::RequiresError("--trust", "--bundle or --record");
+  if (options.trust.size() > 1)
+    throw CLI::ArgumentMismatch::AtMost("--trust", 1, options.trust.size());
   if (!options.nodes.empty()) {
     if (options.rtt.empty() || options.target.empty())
       throw CLI::RequiredError("--nodes, --rtt and --target");
@@ -110,7 +114,7 @@ void check_required(const LocateOptions& options) {
       throw CLI::RequiredError("one of --near, --country, --not-country");
   } else if (options.results.empty()) {
     if (options.chip.empty() && !options.all && options.bundle.empty())
-      throw CLI::RequiredError("one of --chip, --all, --bundle, --results, --nodes");
+      throw CLI::RequiredError("one of --chip, --all, --bundle, --record, --results, --nodes");
   } else if (!options.chip.empty() && options.certificate.empty()) {
     throw CLI::RequiresError("--chip with --results", "--certificate");
   }
@@ -120,7 +124,6 @@ void check_required(const LocateOptions& options) {
 
 void add_locate(CLI::App& app, Session& session) {
   auto options = std::make_shared<LocateOptions>();
-  options->borders = data_path("borders/countries.txt");
   CLI::App* command = app.add_subcommand("locate", "Show where a GPU is, from round-trip times");
   add_gpu_sources(*command, *options);
   add_table_source(*command, *options);

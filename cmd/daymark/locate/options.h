@@ -21,7 +21,10 @@ struct LocateOptions {
   AuthorityAccess authority;
   std::string charter;
   std::string bundle;
-  std::string trust;
+  std::vector<std::string> trust;
+  // Stocktakes.
+  std::vector<std::string> records;
+  std::string simulation_root;
   // Public probes.
   std::vector<std::string> results;
   std::string certificate;
@@ -44,14 +47,20 @@ struct LocateOptions {
   std::string borders;
 };
 
+/// Adds --country, --not-country and --max-age, and selects the shipped borders.
+void add_country_options(CLI::App& command, LocateOptions& options);
+
 /// The zone and the speed. Errors: errc::country_unknown, errc::locate_speed, and those of
 /// place_argument.
 [[nodiscard]] Outcome<locate::LocationQuery> query_of(const LocateOptions& options);
 
 /// --nodes, --rtt and --target.
 [[nodiscard]] Outcome<Exit> locate_node(const LocateOptions& options, const Session& session);
-/// --chip, --all, --bundle and --results.
+/// --chip, --all, --bundle, --record and --results.
 [[nodiscard]] Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session);
+/// Verifies --record.
+[[nodiscard]] Outcome<std::vector<locate::Location>> locate_records(
+    const LocateOptions& options, const locate::LocationQuery& query, const geo::PlaceNames& names);
 /// Reads and verifies --results.
 [[nodiscard]] Outcome<locate::Observation> observe_results(const LocateOptions& options,
                                                            locate::Speed speed);

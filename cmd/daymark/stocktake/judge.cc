@@ -2,6 +2,8 @@
 #include <cmath>
 
 #include "common/arguments.h"
+#include "common/data_files.h"
+#include "locate/options.h"
 #include "stocktake/subcommands.h"
 #include "stocktake/translate.h"
 
@@ -9,6 +11,7 @@
 #include "daymark/inventory/stocktake/compare_files.h"
 #include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/result_print.h"
+#include "daymark/inventory/stocktake/totals.h"
 #include "daymark/inventory/stocktake/working_paper.h"
 
 namespace daymark::cli {
@@ -21,6 +24,7 @@ struct JudgeArguments {
   std::string page;
   std::string csv;
   stocktake::WorkingPaper paper;
+  LocateOptions location;
 };
 
 Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) {
@@ -36,6 +40,9 @@ Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) 
   DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.csv));
   if (!stocktake::is_stocktake_record(arguments.input.record))
     DAYMARK_CHECK(stocktake::check_not_stocktake_file(arguments.input.record));
+  DAYMARK_TRY(arguments.input.reader.query, query_of(arguments.location));
+  arguments.input.reader.place_names =
+      std::make_shared<const geo::PlaceNames>(shipped_place_names());
   const stocktake::CopyNotice notice = copy_notice(session);
   arguments.input.on_copy = notice;
   DAYMARK_TRY(const stocktake::StocktakeResult result,
@@ -51,7 +58,7 @@ Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) 
   }
   session.print_text(session.json() ? stocktake::to_json(result, language) : "",
                      stocktake::to_text(result, language));
-  return exit_of(stocktake::is_complete(result));
+  return exit_of(stocktake::passes(result));
 }
 
 void add_page_options(CLI::App& command, JudgeArguments& arguments) {
@@ -105,6 +112,11 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
   add("--as-of", arguments->as_of,
       "Time at which certificates must be valid, such as 2027-01-31T12:00:00Z (default: the end of "
       "the window, or now if that is earlier)");
+  add("--trust", arguments->input.trust,
+      "Public key file of a beacon that you trust, or the SHA-256 of your own challenge; can be "
+      "repeated")
+      ->allow_extra_args(false);
+  add_country_options(*command, arguments->location);
   add_page_options(*command, *arguments);
   add("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
   add("--record", arguments->input.record,
@@ -112,8 +124,8 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
       "record of another stocktake is kept as a numbered copy");
   command->footer(
       "Example: daymark stocktake judge site.challenge *.answer --page site.html --record "
-      "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, "
-      "otherwise 1");
+      "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, and "
+      "trusted beacons confirm any countries that you gave; otherwise 1");
   on_run_translated(session, *command,
                     [arguments, &session] { return judge_stocktake(*arguments, session); });
 }

@@ -169,7 +169,8 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
               stocktake::read_inventory_list(options.file, reading));
   crypto::SystemRandom random;
   DAYMARK_TRY(const stocktake::NewStocktake created,
-              stocktake::create_stocktake(std::move(challenge), std::move(inventory), random));
+              stocktake::create_stocktake(std::move(challenge), std::move(inventory), random,
+                                          session.clock()->now()));
   DAYMARK_CHECK(stocktake::write_stocktake(created, options.out, options.replace));
   const InventoryReport report = report_inventory(options.file, created.inventory.summary, session);
   nlohmann::ordered_json document = json_of_stocktake(options, created, list);

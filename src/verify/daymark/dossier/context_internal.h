@@ -11,6 +11,7 @@
 #include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/device_history.h"
 #include "daymark/evidence/verify.h"
+#include "daymark/inventory/stocktake/claims.h"
 
 namespace daymark::dossier::internal {
 
@@ -46,6 +47,7 @@ struct Context {
   FirmwareFindings firmware;
   const ParsedOptionFiles& given;
   evidence::DeviceHistory history;
+  stocktake::ReaderChoices reader;
 
   [[nodiscard]] const SupportingFiles& all(FileKind kind) const;
 

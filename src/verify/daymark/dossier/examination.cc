@@ -8,6 +8,7 @@
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/history_internal.h"
+#include "daymark/dossier/places_internal.h"
 #include "daymark/dossier/stocktakes_internal.h"
 
 namespace daymark::dossier {
@@ -55,7 +56,8 @@ class Examination {
                  internal::Equipment(options),
                  internal::FirmwareFindings(options),
                  given,
-                 evidence::DeviceHistory(options.as_of)} {}
+                 evidence::DeviceHistory(options.as_of),
+                 internal::reader_choices_of(options)} {}
 
   internal::Examined run() {
     // The page must be the same whether or not the files of options are in the directory.

@@ -66,15 +66,20 @@ class BundleExaminer {
   }
 
   void add_place(Context& context) {
-    const locate::Observation& seen = facts_.observation;
+    locate::Observation seen = facts_.observation;
     if (seen.measurements.empty()) {
       if (!seen.has_placeless_beacon) return;
       out_.findings.push_back(finding_of(Proof::place, Bearing::open, errc::dossier_beacon_place));
       return;
     }
-    const MeasuredPlace place = measure_place(seen, is_trusted(), context.options);
-    add_finding(Proof::place, place.reason, place.sentence, place.basis.dated(seen.as_of));
-    place.record(context.history, facts_.serial, out_.name, seen.as_of);
+    seen.is_trusted = is_trusted();
+    const auto found =
+        locate::find_location(seen, context.reader.query, *context.reader.place_names);
+    const MeasuredPlace place =
+        found ? measured_place_of(*found) : MeasuredPlace{found.error().error.code, {}};
+    add_finding(Proof::place, place.reason, place.sentence, place.basis);
+    context.history.add(facts_.serial, {evidence::DeviceClaim::place, out_.name, place.basis,
+                                        seen.as_of, seen.is_trusted});
   }
 
  private:

@@ -1,6 +1,7 @@
 // Compares the firmware measurements of all stocktakes with each other and with exported lists.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "daymark/dossier/subject_internal.h"
@@ -22,16 +23,13 @@ class FirmwareFindings {
   void finish() const;
 
  private:
-  struct Origin {
-    Exhibit* exhibit = nullptr;
-    std::shared_ptr<const evidence::Basis> proof;
-  };
-
-  void add_findings(const measurements::Group& group, bool is_split_by_claim) const;
+  [[nodiscard]] Exhibit& exhibit_of(const measurements::Report& report) const;
+  void add_findings(const measurements::Group& group) const;
 
   const ExamineOptions& options_;
   std::vector<measurements::Report> reports_;
-  std::vector<Origin> origins_;  ///< One for each report.
+  std::map<std::string, Exhibit*> stocktakes_;  ///< By file name.
+  stocktake::MeasurementPool pool_;
   measurements::MeasurementList list_;
   std::vector<std::string> list_files_;
 };

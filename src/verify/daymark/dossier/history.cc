@@ -16,6 +16,8 @@ bool is_history(const evidence::DeviceHistory& history, const std::string& file,
   // The declared location is that of today, and a GPU may have been moved there.
   if (proof == Proof::place) return history.is_superseded(one.serial, DeviceClaim::place, file);
   if (one.basis->strength() == evidence::Strength::contradicted) return false;
+  if (proof == Proof::firmware)
+    return history.is_superseded(one.serial, DeviceClaim::firmware, file);
   // A device stays genuine, but a later answer can settle a difference about it.
   const bool can_change =
       proof == Proof::stocktake || (proof == Proof::genuine && one.basis->is_adverse());

@@ -13,6 +13,7 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/geo/borders.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/locate/errors.h"
 
 namespace daymark::dossier {
 
@@ -25,15 +26,19 @@ Outcome<Form> form_at(const std::string& path) {
   return parse_form(text, path);
 }
 
+std::vector<std::string> names_in(std::string_view text) {
+  std::vector<std::string> out;
+  for (const auto name : std::views::split(text, ','))
+    out.emplace_back(name.begin(), name.end());
+  return out;
+}
+
 /// `text` lists the countries that the GPUs are in, or with `is_excluded` those that they are not
 /// in.
 Outcome<DeclaredPlace> countries_named(std::string_view text, bool is_excluded,
                                        const std::string& borders_file) {
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(borders_file));
-  std::vector<std::string> names;
-  for (const auto name : std::views::split(text, ','))
-    names.emplace_back(name.begin(), name.end());
-  const Outcome<geo::Country> area = borders.area(names);
+  const Outcome<geo::Country> area = borders.area(names_in(text));
   if (!area) {
     const Failure& why = area.error();
     return refuse(errc::dossier_place, is_excluded ? "--not-country" : "--location",
@@ -99,6 +104,9 @@ Outcome<DeclaredPlace> parse_location(std::string text, const std::string& borde
     const std::string first(trim_right(text.substr(0, at), ";,"));
     if (first.empty()) return outside;
     DAYMARK_TRY(const DeclaredPlace inside, parse_location(first, borders_file));
+    DAYMARK_TRY(const geo::Borders borders, geo::load_borders(borders_file));
+    if (borders.covers(names_in(text.substr(at + negation.size())), names_in(first)))
+      return refuse(errc::locate_zone_empty, "--not-country");
     return DeclaredPlace{geo::Zone::all_of({inside.zone, outside.zone}),
                          inside.text + "; " + outside.text};
   }

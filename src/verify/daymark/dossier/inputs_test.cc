@@ -8,6 +8,7 @@
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/evidence_directory.h"
+#include "daymark/locate/errors.h"
 
 namespace daymark::dossier {
 namespace {
@@ -58,6 +59,7 @@ TEST(DossierInputs, ParsesACircleOrACountry) {
   EXPECT_EQ(both.zone.describe(), "in SG+MY and not in CN+MO");
   EXPECT_EQ(parse_location(both.text, borders).value().text, "SG,MY; not in CN,MO");
   EXPECT_EQ(parse_location("; not in d:5", borders).value().text, "not in D:5@2026-07-23");
+  EXPECT_EQ(parse_location("cn; not in D:5", borders).error().error.code, errc::locate_zone_empty);
   for (const char* wrong : {"1.35,103.82", "1.35,103.82,5km", "91,0,5", "SG,", "not in"})
     EXPECT_EQ(parse_location(wrong, borders).error().error.code, errc::dossier_place) << wrong;
 }

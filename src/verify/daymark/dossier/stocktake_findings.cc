@@ -25,18 +25,6 @@ using stocktake::GpuResult;
 using stocktake::GpuStatus;
 using stocktake::StocktakeResult;
 
-/// Names each entry. GPUs that are missing from a listed server have no serial, so they are
-/// numbered.
-std::vector<std::string> names_in(const StocktakeResult& judgement) {
-  std::vector<std::string> out;
-  std::map<std::string_view, std::size_t> lacking;
-  for (const GpuResult& one : judgement.accelerators) {
-    out.push_back(name_of_accelerator(one.serial, one.uuid));
-    if (out.back().empty()) out.back() = fmt::format("{}#{}", one.chassis, ++lacking[one.chassis]);
-  }
-  return out;
-}
-
 report::Translated counts_in_words(const StocktakeResult& judgement) {
   report::Translated out;
   for (const GpuStatus standing : stocktake::attention_order) {
@@ -50,10 +38,6 @@ report::Translated counts_in_words(const StocktakeResult& judgement) {
     }
   }
   return out;
-}
-
-UnixMillis start_of(const StocktakeResult& judgement) {
-  return std::ranges::min(judgement.challenges, {}, &stocktake::ChallengeSummary::from).from;
 }
 
 Translated absence_note(const StocktakeResult& judgement, const std::vector<std::string>& absent) {
@@ -147,11 +131,9 @@ class DeviceFindings {
           name, *one.proof);
     }
     const bool was_compared = one.firmware.finding != evidence::Finding::not_judged;
-    const Bearing known = bearing_of_known(one.firmware);
-    Basis basis = known == Bearing::proves ? *one.proof : Basis::not_shown();
-    if (known == Bearing::denies) basis = Basis::contradicted(evidence::Source::chip, one.time);
     const Errc reason = was_compared ? one.firmware.reason.code : errc::dossier_no_references;
-    put(finding_of(Proof::firmware, known, reason, one.level), one, name, basis);
+    put(finding_of(Proof::firmware, bearing_of_known(one.firmware), reason, one.level), one, name,
+        firmware_basis_of(one));
   }
 
   void finish(std::vector<Finding>& out) && {
@@ -182,7 +164,7 @@ class DeviceFindings {
 
 void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment,
                             FirmwareFindings& comparison, Exhibit& out) {
-  const std::vector<std::string> names = names_in(judgement);
+  const std::vector<std::string> names = gpu_names_of(judgement);
   Finding count = finding_of_count(judgement);
   DeviceFindings devices;
   std::map<std::string, Serials> hosts;
@@ -211,33 +193,11 @@ void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipme
 
 void add_stocktake(const StocktakeResult& judgement, Context& context, Exhibit& out) {
   add_stocktake_findings(judgement, context.equipment, context.firmware, out);
-  const std::vector<std::string> names = names_in(judgement);
-  add_place_findings(judgement, names, context.options, context.history, out);
-  const Trust& trust = context.options.trust;
-  const TrustedBeacons beacons(trust);
-  const auto is_timed = [&](const GpuResult& one) {
-    // An untrusted beacon beside a trusted one must not choose the date.
-    return std::ranges::any_of(beacons.round_trips_of(one), [&](const stocktake::RoundTrip& trip) {
-      return trip.time - one.time < minutes(10);
-    });
-  };
-  const bool is_readers = std::ranges::all_of(judgement.challenges, [&](const auto& one) {
-    return std::ranges::count(trust.charters, one.digest) > 0;
+  add_place_findings(judgement, out);
+  add_to_history(judgement, out.name, context.history);
+  out.is_date_reported = std::ranges::any_of(judgement.accelerators, [](const GpuResult& one) {
+    return !one.is_extra && !one.is_date_proved;
   });
-  // The other answers date the absence of a GPU.
-  const bool has_date = is_readers || std::ranges::any_of(judgement.accelerators, is_timed);
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    const GpuResult& one = judgement.accelerators[i];
-    if (one.is_extra) continue;
-    const Basis basis = basis_of(one);
-    const bool is_date_proved = basis.shown() == 0 ? has_date : is_readers || is_timed(one);
-    out.is_date_reported = out.is_date_reported || !is_date_proved;
-    const UnixMillis time = basis.time().value == 0 ? start_of(judgement) : basis.time();
-    context.history.add(names[i],
-                        {evidence::DeviceClaim::identity, out.name, basis, time, is_date_proved,
-                         one.standing == GpuStatus::twice ? Digest{} : one.device,
-                         static_cast<unsigned>(one.signer)});
-  }
 }
 
 }  // namespace daymark::dossier::internal

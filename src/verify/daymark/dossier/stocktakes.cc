@@ -36,6 +36,7 @@ stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge,
   out.rehearsal = context.given.simulation.has_value();
   if (context.given.ascend_roots) out.ascend_roots = &*context.given.ascend_roots;
   out.references = context.references;
+  out.reader = &context.reader;
   if (!context.answers.empty()) out.revocation = &context.answers;
   return out;
 }

@@ -1,5 +1,6 @@
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/verdicts_internal.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/evidence/errors.h"
 
 namespace daymark::dossier::internal {
@@ -24,11 +25,7 @@ Bearing bearing_of(evidence::Finding finding) {
 
 Bearing bearing_of_known(const evidence::Answer& known) {
   if (known.finding == evidence::Finding::held) return Bearing::proves;
-  // Any other reason is a problem of the reference values, not of the device.
-  const Errc reason = known.reason.code;
-  const bool is_against = reason == errc::rim_mismatch || reason == errc::rim_block_missing ||
-                          reason == errc::rim_security_version;
-  return is_against ? Bearing::denies : Bearing::open;
+  return evidence::contradicts_references(known) ? Bearing::denies : Bearing::open;
 }
 
 std::string words_of(const EvidenceVerdict& verdict) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/erot.h"
 
 namespace daymark::evidence {
@@ -57,6 +58,12 @@ CheckedReport check_report(const NvidiaVerifier& verifier, const NvidiaEvidence&
     out.basis = Basis(Strength::proved, signer, Level::device_attested, {});
   }
   return out;
+}
+
+bool contradicts_references(const Answer& known) {
+  const Errc reason = known.reason.code;
+  return reason == errc::rim_mismatch || reason == errc::rim_block_missing ||
+         reason == errc::rim_security_version;
 }
 
 Basis& Basis::operator+=(const Basis& others) {

@@ -130,6 +130,10 @@ struct CheckedReport {
                                          const NvidiaEvidence& report,
                                          const VerifyOptions& options);
 
+/// True if the comparison with reference values speaks against the device, and does not merely show
+/// a problem of the reference values.
+[[nodiscard]] bool contradicts_references(const Answer& known);
+
 /// "(source: their hosts; weakest level: L1; oldest evidence: 2026-12-24 06:03 UTC)", with the
 /// space before it that the language needs.
 [[nodiscard]] std::string describe_source(const Basis& basis, Language language);

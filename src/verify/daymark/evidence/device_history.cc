@@ -1,6 +1,7 @@
 #include "daymark/evidence/device_history.h"
 
 #include <algorithm>
+#include <optional>
 
 namespace daymark::evidence {
 
@@ -36,14 +37,24 @@ const DeviceObservation* DeviceHistory::find(const std::string& serial, DeviceCl
 
 bool DeviceHistory::has_new_key(const std::string& serial, const std::string& file) const {
   const DeviceObservation* const own = find(serial, DeviceClaim::identity, file);
-  if (own == nullptr || own->device == Digest{}) return false;
+  return own != nullptr && is_new_key(serial, *own);
+}
+
+const std::string* DeviceHistory::serial_of(const Digest& device) const {
+  const auto found = last_serial_.find(device);
+  return found == last_serial_.end() ? nullptr : &found->second.second;
+}
+
+bool DeviceHistory::is_new_key(const std::string& serial, const DeviceObservation& next) const {
+  const auto found = by_serial_.find(serial);
+  if (found == by_serial_.end() || next.device == Digest{}) return false;
   // Two GPUs on one board have one serial, so one time can have several keys.
   std::pair<UnixMillis, bool> last_time_and_match{{}, true};
-  for (const DeviceObservation& one : by_serial_.at(serial)) {
-    if (one.claim == own->claim && one.device != Digest{} && one.key_kind == own->key_kind &&
-        one.time < own->time) {
+  for (const DeviceObservation& one : found->second) {
+    if (one.claim == next.claim && one.device != Digest{} && one.key_kind == next.key_kind &&
+        one.time < next.time) {
       last_time_and_match =
-          std::max(last_time_and_match, std::pair(one.time, one.device == own->device));
+          std::max(last_time_and_match, std::pair(one.time, one.device == next.device));
     }
   }
   return !last_time_and_match.second;
@@ -53,12 +64,15 @@ bool DeviceHistory::is_superseded(const std::string& serial, DeviceClaim claim,
                                   const std::string& file) const {
   const DeviceObservation* const own = find(serial, claim, file);
   if (own == nullptr) return false;
+  const bool is_adverse_place = claim == DeviceClaim::place && own->basis.is_adverse();
   const bool needs_key =
-      claim == DeviceClaim::place && own->basis.is_adverse() && own->device != Digest{};
+      own->device != Digest{} && (is_adverse_place || claim == DeviceClaim::firmware);
   const DeviceObservation* newest = own;
   const DeviceObservation* dated = nullptr;
   for (const DeviceObservation& one : by_serial_.at(serial)) {
     if (one.claim != claim || (needs_key && one.device != own->device)) continue;
+    // Otherwise a host could clear its location by answering slowly, or not at all.
+    if (is_adverse_place && one.basis.shown() == 0 && !one.basis.is_adverse()) continue;
     keep_newer(newest, one);
     if (one.is_date_proved) keep_newer(dated, one);
   }
@@ -67,12 +81,26 @@ bool DeviceHistory::is_superseded(const std::string& serial, DeviceClaim claim,
   return own->time != newest->time;
 }
 
+Basis DeviceHistory::total(DeviceClaim claim) const {
+  Basis out;
+  for (const auto& [serial, observations] : by_serial_) {
+    std::optional<Basis> current;
+    for (const DeviceObservation& one : observations) {
+      if (one.claim != claim) continue;
+      if (one.basis.strength() == Strength::contradicted || !is_superseded(serial, claim, one.file))
+        current = current ? current->or_else(one.basis) : one.basis;
+    }
+    if (current) out += *current;
+  }
+  return out;
+}
+
 bool DeviceHistory::is_relabelled(const std::string& serial, const std::string& file) const {
   const auto found = by_serial_.find(serial);
   return found != by_serial_.end() &&
          std::ranges::any_of(found->second, [&](const DeviceObservation& one) {
            return one.claim == DeviceClaim::identity && one.file == file &&
-                  one.device != Digest{} && last_serial_.at(one.device).second != serial;
+                  one.device != Digest{} && *serial_of(one.device) != serial;
          });
 }
 

@@ -10,7 +10,7 @@
 
 namespace daymark::evidence {
 
-enum class DeviceClaim : std::uint8_t { identity, place };
+enum class DeviceClaim : std::uint8_t { identity, place, firmware };
 
 struct DeviceObservation {
   DeviceClaim claim = DeviceClaim::identity;
@@ -31,7 +31,7 @@ class DeviceHistory {
 
   /// True if another file decides this claim. The newest observation does, unless its date is only
   /// reported and the newest one with a proved date is worse. Only the same key can clear
-  /// a place that speaks against a device.
+  /// a place that speaks against a device, or replace its firmware.
   [[nodiscard]] bool is_superseded(const std::string& serial, DeviceClaim claim,
                                    const std::string& file) const;
 
@@ -41,6 +41,17 @@ class DeviceHistory {
 
   /// True if another key of the same kind signed for the serial the time before this file.
   [[nodiscard]] bool has_new_key(const std::string& serial, const std::string& file) const;
+
+  /// Adds up the observations that decide this claim, so that each GPU counts once. A signed
+  /// contradiction counts even if it is superseded.
+  [[nodiscard]] Basis total(DeviceClaim claim) const;
+
+  /// The serial that this key signed for last, or null.
+  [[nodiscard]] const std::string* serial_of(const Digest& device) const;
+
+  /// True if another key of the same kind signed for the serial the time before `next`, which need
+  /// not have been added.
+  [[nodiscard]] bool is_new_key(const std::string& serial, const DeviceObservation& next) const;
 
  private:
   /// The newest observation in this file, or null.

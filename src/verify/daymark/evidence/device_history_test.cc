@@ -54,6 +54,16 @@ TEST(DeviceHistory, ASubstituteIsNoticedAndClearsNoPlace) {
   }
 }
 
+TEST(DeviceHistory, AnUndecidedPlaceReplacesAGoodOneButNotABadOne) {
+  const auto place = [](const char* file, std::int64_t time, const Basis& basis) {
+    return DeviceObservation{DeviceClaim::place, file, basis, {time}, true};
+  };
+  const DeviceObservation undecided = place("b", 2, Basis::not_shown());
+  expect_current({place("a", 1, Basis::reported(Source::host, Level::declared, {1})), undecided},
+                 "b");
+  expect_current({place("a", 1, Basis::contradicted(Source::host, {1})), undecided}, "ab");
+}
+
 TEST(DeviceHistory, AKeyCountsForOneSerial) {
   for (const std::int64_t second_time : {1, 2, 101}) {
     DeviceHistory history({100});

@@ -208,19 +208,30 @@ std::string Borders::full_name(std::string_view name) const {
   return out;
 }
 
+std::set<std::string> Borders::codes_of(std::span<const std::string> names) const {
+  const auto& groups = content_->data->notes.groups;
+  std::set<std::string> out;
+  for (const std::string& name : names) {
+    const std::string full = full_name(name);
+    const auto group = groups.find(full);
+    for (const std::string& code : group == groups.end() ? std::vector{full} : group->second)
+      out.insert(ascii_upper(code));
+  }
+  return out;
+}
+
+bool Borders::covers(std::span<const std::string> whole, std::span<const std::string> parts) const {
+  return std::ranges::includes(codes_of(whole), codes_of(parts));
+}
+
 Outcome<Country> Borders::area(std::span<const std::string> names,
                                std::span<const Country> polygons) const {
   const auto& groups = content_->data->notes.groups;
   std::vector<std::string> labels;
-  std::set<std::string> codes;
-  for (const std::string& name : names) {
-    const auto group = groups.find(labels.emplace_back(full_name(name)));
-    for (const std::string& code :
-         group == groups.end() ? std::vector{labels.back()} : group->second)
-      codes.insert(ascii_upper(code));
-  }
+  for (const std::string& name : names)
+    labels.push_back(full_name(name));
   std::vector<Country> parts;
-  for (const std::string& code : codes) {
+  for (const std::string& code : codes_of(names)) {
     if (find(code) == nullptr && !groups.empty()) {
       return refuse(errc::country_unknown, sanitise(code),
                     fmt::format("the groups are {}", fmt::join(std::views::keys(groups), ", ")));

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -61,6 +62,10 @@ class Borders {
   [[nodiscard]] Outcome<Country> area(std::span<const std::string> names,
                                       std::span<const Country> polygons = {}) const;
 
+  /// True if every country of `parts` is in `whole`. Both list countries and groups.
+  [[nodiscard]] bool covers(std::span<const std::string> whole,
+                            std::span<const std::string> parts) const;
+
   /// The name in upper case and, for a group, with its date.
   [[nodiscard]] std::string full_name(std::string_view name) const;
 
@@ -72,6 +77,8 @@ class Borders {
   struct Content;
 
   explicit Borders(std::shared_ptr<Content> content);
+
+  [[nodiscard]] std::set<std::string> codes_of(std::span<const std::string> names) const;
 
   std::shared_ptr<Content> content_;
 };

@@ -1,3 +1,5 @@
+#include <map>
+
 #include <gtest/gtest.h>
 
 #include "daymark/geo/errors.h"
@@ -22,25 +24,32 @@ struct MarginTest : ::testing::Test {
 
 TEST_F(MarginTest, NoShippedCityIsOutsideItsCountry) {
   const PlaceNames names = load_place_names(DAYMARK_SOURCE_DIR "/data/places/names.tsv").value();
-  std::string without_borders;
+  // The borders draw these territories as parts of other countries.
+  const std::map<std::string, std::string> parents{{"BQ", "NL"}, {"GF", "FR"}, {"GP", "FR"},
+                                                   {"MQ", "FR"}, {"RE", "FR"}, {"SJ", "NO"},
+                                                   {"YT", "FR"}};
+  std::set<std::string> refused;
   for (const City& city : names.cities()) {
-    if (borders.find(city.country) == nullptr) {
-      without_borders += city.country + " ";
+    const std::string& code =
+        parents.contains(city.country) ? parents.at(city.country) : city.country;
+    if (borders.find(code) == nullptr) {
+      refused.insert(code);
     } else {
-      EXPECT_NE(verdict(city.place, in({city.country})), Verdict::outside) << city.name[0];
+      EXPECT_NE(verdict(city.place, in({code})), Verdict::outside) << city.name[0];
     }
   }
-  EXPECT_EQ(without_borders.size(), 9U * 3) << without_borders;
+  EXPECT_EQ(refused, (std::set<std::string>{"GI", "TV"}));
 }
 
 TEST_F(MarginTest, LandThatTheLinesOmitIsUndecided) {
-  // Yangshan, Shengsi, Tuas, Heligoland, Lampedusa and Ceuta.
+  // Yangshan, Shengsi, Tuas, Heligoland, Lampedusa, Ceuta and Fiery Cross Reef.
   for (const auto& [place, code] : {std::pair(at(30.62, 122.06), "CN"),
                                     {at(30.72, 122.45), "CN"},
                                     {at(1.27, 103.62), "SG"},
                                     {at(54.18, 7.88), "DE"},
                                     {at(35.51, 12.6), "IT"},
-                                    {at(35.89, -5.32), "ES"}}) {
+                                    {at(35.89, -5.32), "ES"},
+                                    {at(9.55, 112.89), "CN"}}) {
     EXPECT_EQ(verdict(place, in({code}).without_margin()), Verdict::outside) << code;
     EXPECT_EQ(verdict(place, in({code})), Verdict::undecided) << code;
   }
@@ -51,6 +60,12 @@ TEST_F(MarginTest, OnlyANeighbourOutsideTheAreaNarrowsIt) {
   EXPECT_EQ(verdict(jogbani, in({"NP"})), Verdict::undecided);
   EXPECT_EQ(verdict(jogbani, in({"NP", "IN"})), Verdict::inside);
   EXPECT_EQ(verdict(at(1.35, 103.82), in({"SG"})), Verdict::inside);
+}
+
+TEST_F(MarginTest, AGroupCoversItsMembers) {
+  using Names = std::vector<std::string>;
+  EXPECT_TRUE(borders.covers(Names{"d:5", "MY"}, Names{"cn", "my"}));
+  EXPECT_FALSE(borders.covers(Names{"CN"}, Names{"D:5"}));
 }
 
 TEST_F(MarginTest, AGroupHasItsDateAndItsMembers) {

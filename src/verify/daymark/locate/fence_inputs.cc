@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "daymark/geo/polygon.h"
+#include "daymark/locate/errors.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::locate {
@@ -39,6 +40,10 @@ Outcome<geo::Zone> build_zone(const ZoneSpec& spec, const geo::Borders& borders)
   geo::Zone inside = parts.size() == 1 ? parts.front() : geo::Zone::any_of(parts);
   DAYMARK_TRY(const auto excluded, build_area(spec.excluded, borders));
   if (!excluded) return inside;
+  const bool has_only_countries =
+      included && spec.near.empty() && spec.included.polygon_file.empty();
+  if (has_only_countries && borders.covers(spec.excluded.countries, spec.included.countries))
+    return refuse(errc::locate_zone_empty, "--not-country");
   const geo::Zone outside = geo::Zone::not_in(*excluded);
   return parts.empty() ? outside : geo::Zone::all_of({inside, outside});
 }

@@ -25,7 +25,8 @@ struct ZoneSpec {
   double within_km = 0;
 };
 
-/// Errors: errc::country_*, errc::polygon_*, errc::place_malformed, errc::distance_malformed.
+/// Errors: errc::country_*, errc::polygon_*, errc::place_malformed, errc::distance_malformed,
+/// errc::locate_zone_empty.
 [[nodiscard]] Outcome<geo::Zone> build_zone(const ZoneSpec& spec, const geo::Borders& borders);
 
 /// The beacons of a charter, in its order. Errors: errc::place_malformed.

@@ -171,7 +171,8 @@ TEST(Json, SaysNullWhereNothingIsKnown) {
 TEST(Text, SaysTheVerdictFirst) {
   const auto verdict =
       judge("chip", receipts(), ask(within(at(24.8104, 113.5976), 600), 1)).value();
-  EXPECT_TRUE(to_text(verdict).starts_with("chip: inside (within 600 km of 24.8104,113.5976)\n"));
+  EXPECT_TRUE(
+      to_text(verdict).starts_with("chip: inside the zone (within 600 km of 24.8104,113.5976)\n"));
 }
 
 TEST(Discs, ComeBackWithTheirOperators) {

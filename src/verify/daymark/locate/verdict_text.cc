@@ -75,8 +75,10 @@ std::string to_json(const PlaceVerdict& verdict, Language language) {
 }
 
 std::string to_text(const PlaceVerdict& verdict, Language language) {
-  std::string out = fmt::format("{}: {} ({})\n{}\n", verdict.target, to_text(verdict.verdict),
-                                verdict.zone, sentence(verdict.reason, language));
+  const char* const relation = verdict.verdict == geo::Verdict::undecided ? "for " : "";
+  std::string out =
+      fmt::format("{}: {} {}the zone ({})\n{}\n", verdict.target, to_text(verdict.verdict),
+                  relation, verdict.zone, sentence(verdict.reason, language));
   if (verdict.region) {
     out += fmt::format("possible region: within {:.0f} km of {}, at most {:.0f} km2\n",
                        std::ceil(verdict.region->radius_km), to_text(verdict.region->centroid),

@@ -101,7 +101,7 @@ Outcome<std::string> choose_site(const stocktake::Challenge& challenge, const st
   if (named.empty()) return halls.size() == 1 ? halls.front().name : std::string();
   const auto same = [&](const stocktake::Site& hall) { return hall.name == named; };
   const auto alike = [&](const stocktake::Site& hall) {
-    return equals_ignore_case(hall.name, named);
+    return stocktake::normal_site(hall.name) == stocktake::normal_site(named);
   };
   auto found = std::ranges::find_if(halls, same);
   if (found == halls.end()) found = std::ranges::find_if(halls, alike);

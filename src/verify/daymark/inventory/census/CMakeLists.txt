@@ -4,5 +4,5 @@ daymark_library(inventory_census
   TESTS census_test.cc failure_rate_test.cc files_test.cc inventory_test.cc location_check_test.cc machines_test.cc
     list_import_test.cc read_custody_test.cc
   DEPENDS daymark::inventory_list daymark::crypto daymark::cbor daymark::order
-  PRIVATE_DEPENDS daymark::geo daymark::locate daymark::ranging daymark::workbook daymark::evidence daymark::report daymark::inventory_stocktake fmt::fmt nlohmann_json::nlohmann_json
+  PRIVATE_DEPENDS daymark::geo daymark::locate daymark::locate_gpu daymark::ranging daymark::workbook daymark::evidence daymark::report daymark::inventory_stocktake fmt::fmt nlohmann_json::nlohmann_json
   TEST_DEPENDS daymark_order_testing fmt::fmt nlohmann_json::nlohmann_json)

@@ -75,6 +75,7 @@ class CensusBuilder {
   void count(const internal::ChipGroup& group) {
     accelerator_ = group.accelerator;
     CountedChip chip = describe(group);
+    chip.gpu = ++gpus_;
     if (group.chips.empty()) place_unheld(chip);
     if (chip.is_listed && !is_explained(chip.standing)) {
       listed_risk_.add(share_failing(input_.rate, time_listed()));
@@ -87,6 +88,7 @@ class CensusBuilder {
       one.chip = held->id;
       one.heard = held->heard;
       one.fence = fence_at(*held);
+      one.is_torn = held->is_torn;
       one.is_twice = one.is_twice || held->is_torn;
       one.is_listed = chip.is_listed && held == group.chips.front();
       if (held == group.chips.front() || has_two_keys) {
@@ -285,6 +287,7 @@ class CensusBuilder {
   const CensusInput& input_;
   Inventory inventory_;
   const Accelerator* accelerator_ = nullptr;  ///< The GPU of the current group.
+  std::size_t gpus_ = 0;
   Census out_;
   std::array<std::size_t, 7> status_counts_{};
   std::map<std::string, HostCount> hosts_;

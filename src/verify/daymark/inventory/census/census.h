@@ -42,8 +42,10 @@ struct CountedChip {
   bool is_listed = false;
   /// True if two hosts report it, or two keys attest for it, or its key is in two locations.
   bool is_twice = false;
-  std::string cause;  ///< Describes the order, finding or record that concerns it.
-  std::string from;   ///< The file and line that list it, such as "gpus.csv:14".
+  std::string cause;     ///< Describes the order, finding or record that concerns it.
+  std::string from;      ///< The file and line that list it, such as "gpus.csv:14".
+  std::size_t gpu = 0;   ///< Entries with the same number are different keys of one GPU.
+  bool is_torn = false;  ///< True if no single location fits the beacons' measurements of its key.
 };
 
 /// One count of a census, with the number of hardware failures to expect in the same period.

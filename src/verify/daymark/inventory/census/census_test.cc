@@ -10,6 +10,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/census/census_print.h"
+#include "daymark/inventory/census/summary_internal.h"
 #include "daymark/inventory/list/read_list.h"
 
 namespace daymark::census {
@@ -193,6 +194,11 @@ TEST(Census, FindsOneSerialUnderTwoKeys) {
   fleet.custody.chips[1].heard = now - days_of(1);
   EXPECT_EQ(fleet.figure("two_places"), 2U);
   EXPECT_FALSE(fleet.count().is_normal());
+  const evidence::Basis basis = internal::basis_of(fleet.count());
+  EXPECT_EQ(basis.asked(), 1U);
+  EXPECT_EQ(basis.differing(), 1U) << "serials are unsigned, so nobody is contradicted";
+  fleet.custody.chips[1].is_torn = true;
+  EXPECT_EQ(internal::basis_of(fleet.count()).strength(), evidence::Strength::contradicted);
 }
 
 TEST(Census, ReportsAnEntirelySilentHost) {

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "daymark/evidence/device_history.h"
 #include "daymark/inventory/census/phrases_internal.h"
 #include "daymark/inventory/census/summary_internal.h"
 
@@ -14,13 +15,25 @@ Basis basis_of_chip(const CountedChip& chip, const Census& census) {
   const UnixMillis heard = chip.heard.value_or(UnixMillis{});
   const Basis attested = Basis::reported(Source::authority, Level::host_signed, heard)
                              .judged_at(census.at, census.within);
-  if (chip.is_twice) {
-    // Only signed statements can contradict each other, and lists are unsigned.
-    return chip.chip.empty() ? Basis::not_shown() : Basis::contradicted(Source::authority, {});
-  }
+  if (chip.is_torn) return Basis::contradicted(Source::authority, {});
+  // Lists and serials are unsigned, and a GPU that is moved or installed again can appear twice.
+  if (chip.is_twice)
+    return Basis::differs(chip.chip.empty() ? Source::host : Source::authority, {});
   if (chip.standing == CensusStatus::shown)
     return Basis::reported(Source::host, Level::declared, {});
   return chip.standing == CensusStatus::attested ? attested : Basis::not_shown();
+}
+
+/// Each key's last attestation is an observation of its GPU.
+evidence::DeviceHistory history_of(const Census& census) {
+  evidence::DeviceHistory out(census.at);
+  for (const CountedChip& chip : census.chips) {
+    if (chip.standing == CensusStatus::away) continue;
+    const UnixMillis time = std::min(chip.heard.value_or(census.at), census.at);
+    out.add(std::to_string(chip.gpu),
+            {evidence::DeviceClaim::identity, chip.chip, basis_of_chip(chip, census), time});
+  }
+  return out;
 }
 
 }  // namespace
@@ -32,9 +45,7 @@ Basis basis_of(const Census& census) {
   const std::size_t listed = std::max(named, census.figure("exported").count);
   const auto unlisted = census.chips.size() - named;
   Basis out = Basis::not_shown().repeated(listed - named - std::min(listed - named, unlisted));
-  for (const CountedChip& chip : census.chips)
-    if (chip.standing != CensusStatus::away) out += basis_of_chip(chip, census);
-  return out;
+  return out += history_of(census).total(evidence::DeviceClaim::identity);
 }
 
 std::string summary_of(const Census& census, Language language) {

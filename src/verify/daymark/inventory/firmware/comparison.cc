@@ -1,10 +1,12 @@
 #include "daymark/inventory/firmware/comparison.h"
 
 #include <algorithm>
+#include <limits>
 #include <optional>
 
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
+#include "daymark/evidence/device_history.h"
 #include "daymark/inventory/firmware/errors.h"
 
 namespace daymark::measurements {
@@ -20,7 +22,7 @@ Configuration configuration_of(const Report& report) {
   if (decoder == "aa") decoder = "on";
   if (decoder == "55") decoder = "off";
   return {.signer = from.signer,
-          .model = from.are_versions_signed ? "" : ascii_upper(trim(report.model)),
+          .model = {},
           .driver = from.driver,
           .vbios = ascii_upper(trim(from.vbios)),
           .mode = from.mode,
@@ -53,8 +55,11 @@ class GroupComparison {
     }
     for (const unsigned index : hashed_)
       vote(index);
-    for (const ListEntry& entry : list)
-      if (entry.configuration == group_.configuration) compare_with(entry);
+    for (const ListEntry& entry : list) {
+      Configuration listed = entry.configuration;
+      listed.model = group_.configuration.model;
+      if (listed == group_.configuration) compare_with(entry);
+    }
     const Errc common = common_reason(!list.empty());
     for (Member& member : group_.members) {
       member.reason = member.unlike_list.empty() ? common : errc::measurements_unlike_list;
@@ -123,19 +128,22 @@ class GroupComparison {
   Indices listed_;
 };
 
-}  // namespace
+using Reports = std::vector<const Report*>;
 
-Match Member::match() const {
-  if (!unlike_group.empty() || !unlike_list.empty()) return Match::different;
-  const bool is_same =
-      reason == errc::measurements_like_group || reason == errc::measurements_like_list;
-  return is_same ? Match::same : Match::undecided;
+std::string most_claimed_model(const Group& group) {
+  std::map<std::string, std::size_t> votes;
+  for (const Member& member : group.members)
+    ++votes[ascii_upper(trim(member.reports.front()->model))];
+  return std::ranges::max_element(votes, {}, [](const auto& one) { return one.second; })->first;
 }
 
-std::vector<Group> compare(std::span<const Report> reports, const MeasurementList& list) {
+std::vector<Group> compare_together(const Reports& reports, const MeasurementList& list) {
   std::map<Configuration, std::map<Digest, Member>> sorted;
-  for (const Report& report : reports)
-    sorted[configuration_of(report)][report.device].reports.push_back(&report);
+  for (const Report* report : reports)
+    sorted[configuration_of(*report)][report->device].reports.push_back(report);
+  std::map<std::string_view, std::size_t> groups_of_signer;
+  for (const auto& [configuration, members] : sorted)
+    ++groups_of_signer[configuration.signer];
   std::vector<Group> out;
   for (auto& [configuration, members] : sorted) {
     Group& group = out.emplace_back();
@@ -147,7 +155,104 @@ std::vector<Group> compare(std::span<const Report> reports, const MeasurementLis
     std::ranges::stable_sort(group.members, {}, [](const Member& member) -> const std::string& {
       return member.reports.front()->name;
     });
+    if (!configuration.are_versions_signed) {
+      group.configuration.model = most_claimed_model(group);
+      group.is_split_by_claim = groups_of_signer.at(configuration.signer) > 1;
+    }
     if (!configuration.vbios.empty()) GroupComparison(group).run(list);
+  }
+  return out;
+}
+
+/// The result of each dated report among those of its own file, which were made at about one time.
+class FirmwareHistory {
+ public:
+  FirmwareHistory(std::span<const Report> reports, const MeasurementList& list) {
+    std::map<std::string_view, Reports> by_file;
+    for (const Report& report : reports)
+      if (report.time.value != 0) by_file[report.file].push_back(&report);
+    if (by_file.size() < 2) return;
+    for (const auto& [file, some] : by_file) {
+      for (const Group& group : compare_together(some, list))
+        std::ranges::for_each(group.members, [&](const Member& member) { add(member); });
+    }
+  }
+
+  [[nodiscard]] bool is_superseded(const Report& report) const {
+    return history_.is_superseded(to_hex(report.device), evidence::DeviceClaim::firmware,
+                                  report.file);
+  }
+
+  void note_change(const Report& earlier, Member& member) const {
+    const Report& current = *member.reports.front();
+    if (configuration_of(earlier) != configuration_of(current) ||
+        earlier.measurements->values != current.measurements->values)
+      member.has_changed = true;
+    if (different_.contains(&earlier)) member.differed_before = true;
+  }
+
+ private:
+  void add(const Member& member) {
+    const bool is_different = member.match() == Match::different;
+    const auto basis = is_different ? evidence::Basis::differs(evidence::Source::chip, {})
+                                    : evidence::Basis::not_shown();
+    for (const Report* report : member.reports) {
+      history_.add(to_hex(report->device), {evidence::DeviceClaim::firmware, report->file, basis,
+                                            report->time, report->is_date_proved, report->device});
+      if (is_different) different_.insert(report);
+    }
+  }
+
+  evidence::DeviceHistory history_{{std::numeric_limits<std::int64_t>::max()}};
+  std::set<const Report*> different_;
+};
+
+}  // namespace
+
+Match Member::match() const {
+  if (!unlike_group.empty() || !unlike_list.empty()) return Match::different;
+  const bool is_same =
+      reason == errc::measurements_like_group || reason == errc::measurements_like_list;
+  return is_same ? Match::same : Match::undecided;
+}
+
+evidence::Basis basis_of(const Group& group, const Member& member, const Report& report) {
+  using enum evidence::Source;
+  using evidence::Basis;
+  // Without a challenge, only whoever supplied the report says that it is current.
+  const Basis proof =
+      report.proof ? *report.proof : Basis::reported(third_party, Level::declared, {});
+  if (!member.unlike_group.empty())
+    return Basis::differs(proof.rests_on(erot) ? erot : chip, report.time);
+  if (member.match() != Match::same) return Basis::not_shown();
+  if (group.members.size() == 1) return Basis::reported(third_party, Level::declared, report.time);
+  if (!group.is_split_by_claim) return proof;
+  return proof.with(Basis::reported(bmc, Level::declared, report.time));
+}
+
+Report report_of(const stocktake::GpuResult& gpu, const std::string& name,
+                 const std::string& file) {
+  return {name, gpu.host,           gpu.model, gpu.device, gpu.time, gpu.measurements,
+          file, gpu.is_date_proved, gpu.proof};
+}
+
+std::vector<Group> compare(std::span<const Report> reports, const MeasurementList& list) {
+  const FirmwareHistory history(reports, list);
+  Reports current;
+  std::multimap<Digest, const Report*> superseded;
+  for (const Report& report : reports) {
+    if (history.is_superseded(report)) {
+      superseded.emplace(report.device, &report);
+    } else {
+      current.push_back(&report);
+    }
+  }
+  std::vector<Group> out = compare_together(current, list);
+  for (Group& group : out) {
+    for (Member& member : group.members) {
+      for (auto [at, end] = superseded.equal_range(member.reports.front()->device); at != end; ++at)
+        history.note_change(*at->second, member);
+    }
   }
   return out;
 }

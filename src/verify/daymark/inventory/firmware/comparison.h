@@ -8,7 +8,9 @@
 #include <string>
 #include <vector>
 
+#include "daymark/evidence/basis.h"
 #include "daymark/inventory/firmware/measurement_list.h"
+#include "daymark/inventory/stocktake/compare.h"
 #include "daymark/inventory/stocktake/signed_measurements.h"
 
 namespace daymark::measurements {
@@ -21,6 +23,10 @@ struct Report {
   Digest device{};    ///< The certified identity of the signer.
   UnixMillis time;    ///< 0 if the report is undated.
   std::shared_ptr<const stocktake::SignedMeasurements> measurements;  ///< Never null.
+  std::string file = {};  // NOLINT(readability-redundant-member-init)
+  bool is_date_proved = false;
+  /// Null unless it answers a stocktake's challenge.
+  std::shared_ptr<const evidence::Basis> proof = nullptr;
 };
 
 /// From the worst to the best.
@@ -30,10 +36,12 @@ using Indices = std::set<unsigned>;
 
 /// One device, however many of its reports were given.
 struct Member {
-  std::vector<const Report*> reports;
+  std::vector<const Report*> reports;  ///< Those that are not superseded.
   Errc reason{};         ///< The rule that decided, which is one of errc::measurements_*.
   Indices unlike_group;  ///< Where it differs from the majority of its group.
   Indices unlike_list;
+  bool has_changed = false;      ///< A superseded report has other measurements or versions.
+  bool differed_before = false;  ///< A superseded report differed from those in the same file.
 
   [[nodiscard]] Match match() const;
 };
@@ -46,9 +54,22 @@ struct Group {
   Indices tied;     ///< Compared, but without a majority.
   Indices ignored;  ///< Plain values, and configuration hashes that differ on every device.
   std::size_t listed_gpus = 0;  ///< The number of such GPUs that the other party claims to have.
+  /// True if only unsigned versions separate it from another group with the same signer.
+  bool is_split_by_claim = false;
 };
 
-/// `list` is empty if there is no other party's list. The result points into `reports`.
+/// The evidence that the firmware in this report of the member matches. An unsigned list can
+/// neither prove nor contradict that. A BMC that misstates the version could hide its GPUs in a
+/// group of their own, so a match is only reported if claims split the groups.
+[[nodiscard]] evidence::Basis basis_of(const Group& group, const Member& member,
+                                       const Report& report);
+
+/// The report that a stocktake contains for a GPU, which must have measurements.
+[[nodiscard]] Report report_of(const stocktake::GpuResult& gpu, const std::string& name,
+                               const std::string& file);
+
+/// Compares the reports that decide in each device's history, and all undated ones. `list` is empty
+/// if there is no other party's list. The result points into `reports`.
 [[nodiscard]] std::vector<Group> compare(std::span<const Report> reports,
                                          const MeasurementList& list);
 

@@ -35,20 +35,48 @@ std::map<Match, std::size_t> count_matches(const Inputs& inputs, std::span<const
   return out;
 }
 
+/// Each device counts with its worst result.
+evidence::Basis comparison_basis(const Inputs& inputs, std::span<const Group> groups) {
+  std::map<Digest, evidence::Basis> devices;
+  for (const Group& group : groups) {
+    for (const Member& member : group.members) {
+      const Report& report = *member.reports.front();
+      const evidence::Basis basis = basis_of(group, member, report);
+      const auto [known, is_new] = devices.try_emplace(report.device, basis);
+      if (!is_new) known->second = known->second.with(basis);
+    }
+  }
+  evidence::Basis out = evidence::Basis::not_shown().repeated(inputs.skipped.size());
+  for (const auto& [device, basis] : devices)
+    out += basis;
+  return out;
+}
+
 std::string comparison_summary(const Inputs& inputs, std::span<const Group> groups,
                                Language language) {
   using enum Match;
   auto counts = count_matches(inputs, groups);
-  const auto oldest = std::ranges::min_element(inputs.reports, {}, &Report::time);
+  const Report* oldest = nullptr;
+  for (const Group& group : groups) {
+    for (const Member& member : group.members) {
+      const Report* own = std::ranges::min(member.reports, {}, &Report::time);
+      if (oldest == nullptr || own->time < oldest->time) oldest = own;
+    }
+  }
+  const std::string changes = in_language(describe_changes(groups), language);
   std::string source;
-  if (oldest != inputs.reports.end()) {
+  if (oldest != nullptr) {
     source = oldest->time.value == 0
                  ? phrase::source.format(language, phrase::undated)
                  : phrase::source.format(language, evidence::minute_in_words(oldest->time));
   }
   return std::string(inputs.is_simulation ? phrase::simulation.in(language) : "") +
          phrase::summary.format(language, counts[same] + counts[different] + counts[undecided],
-                                counts[same], counts[different], counts[undecided], source);
+                                counts[same], counts[different], counts[undecided], source) +
+         (std::ranges::any_of(groups, &Group::is_split_by_claim)
+              ? phrase::split_by_claim.format(language)
+              : "") +
+         (changes.empty() ? "" : phrase::next_sentence.format(language, changes));
 }
 
 using NamesByReason = std::map<Errc, std::vector<std::string>>;
@@ -98,7 +126,9 @@ nlohmann::ordered_json compared_group_json(const Group& group, Language language
                            {"verdict", match_name(member.match())},
                            {"reason", match_reason_json(member.reason, language)},
                            {"differs_from_group", member.unlike_group},
-                           {"differs_from_list", member.unlike_list}});
+                           {"differs_from_list", member.unlike_list},
+                           {"changed", member.has_changed},
+                           {"differed_before", member.differed_before}});
   }
   return out;
 }
@@ -132,6 +162,19 @@ Translated describe(const Group& group) {
       group.listed_gpus > 0 ? phrase::listed.format_all(group.listed_gpus) : Translated{});
 }
 
+Translated describe_changes(std::span<const Group> groups) {
+  std::size_t changed = 0;
+  std::size_t differed = 0;
+  for (const Group& group : groups) {
+    changed += static_cast<std::size_t>(std::ranges::count_if(group.members, &Member::has_changed));
+    differed +=
+        static_cast<std::size_t>(std::ranges::count_if(group.members, &Member::differed_before));
+  }
+  if (changed + differed == 0) return {};
+  return phrase::changes.format_all(
+      changed, differed == 0 ? Translated{} : phrase::differed.format_all(differed));
+}
+
 Translated describe(const Member& member) {
   const Report& report = *member.reports.front();
   return phrase::member.format_all(sanitise(report.name), unless_empty(phrase::host, report.host),
@@ -162,6 +205,7 @@ nlohmann::ordered_json to_json(const Inputs& inputs, std::span<const Group> grou
                                Language language) {
   nlohmann::ordered_json out{{"verdict", match_name(verdict_of(inputs, groups))},
                              {"summary", comparison_summary(inputs, groups, language)},
+                             {"basis", to_json(comparison_basis(inputs, groups))},
                              {"simulation", inputs.is_simulation},
                              {"limit", sentence(errc::measurements_limit, language)}};
   auto counts = count_matches(inputs, groups);

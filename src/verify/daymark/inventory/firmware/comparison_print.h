@@ -12,6 +12,9 @@ namespace daymark::measurements {
 /// Describes the group's configuration, what was compared, and what is only claimed.
 [[nodiscard]] Translated describe(const Group& group);
 
+/// Reports the firmware that has changed since earlier stocktakes. It is empty if none has.
+[[nodiscard]] Translated describe_changes(std::span<const Group> groups);
+
 /// Names a GPU that differs, with the indices of the measurements.
 [[nodiscard]] Translated describe(const Member& member);
 

@@ -89,6 +89,51 @@ TEST(FirmwareComparison, AnotherConfigurationIsAnotherGroup) {
   }
 }
 
+/// Appends a stocktake of one GPU for each character.
+void add_stocktake(std::vector<Report>& all, std::int64_t time, std::string_view codes,
+                   bool is_date_proved = false) {
+  for (Report& one : fleet_with(codes)) {
+    one.time = {time};
+    one.file = std::to_string(time);
+    one.is_date_proved = is_date_proved;
+    all.push_back(std::move(one));
+  }
+}
+
+TEST(FirmwareComparison, TheNewestStocktakeDecidesAndAChangeIsReported) {
+  std::vector<Report> reports;
+  add_stocktake(reports, 2, "aaa");
+  add_stocktake(reports, 1, "aab");
+  EXPECT_EQ(marks_for(reports), "===");
+  EXPECT_EQ(describe_changes(compare(reports, {}))[0],
+            "GPUs whose firmware or driver has changed between the stocktakes: 1. In a superseded "
+            "stocktake, 1 differed from comparable GPUs.");
+  add_stocktake(reports, 3, "ccc");
+  EXPECT_EQ(marks_for(reports), "===");
+  add_stocktake(reports, 4, "dcc");
+  EXPECT_EQ(marks_for(reports), "!==");
+}
+
+TEST(FirmwareComparison, AReportedDateDoesNotClearADifferenceWithAProvedDate) {
+  std::vector<Report> reports;
+  add_stocktake(reports, 1, "aab", true);
+  add_stocktake(reports, 2, "aaa");
+  EXPECT_EQ(marks_for(reports), "==!");
+  add_stocktake(reports, 3, "aaa", true);
+  EXPECT_EQ(marks_for(reports), "===");
+}
+
+TEST(FirmwareComparison, ABmcCannotHideAGpuBySpellingItsModelDifferently) {
+  std::vector<Report> reports;
+  for (Byte device = 1; device <= 5; ++device) {
+    SignedMeasurements values = measured(device, device > 3 ? 'b' : 'a');
+    values.are_versions_signed = false;
+    reports.emplace_back(report_from(device, values)).model = device > 3 ? "GH100" : "NVIDIA H20";
+  }
+  EXPECT_EQ(marks_for(reports), "===!!");
+  EXPECT_EQ(compare(reports, {})[0].configuration.model, "NVIDIA H20");
+}
+
 TEST(FirmwareComparison, AMissingHashIsADifference) {
   auto reports = fleet_with("aa");
   SignedMeasurements values = measured(3, 'a');

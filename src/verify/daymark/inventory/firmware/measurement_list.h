@@ -18,8 +18,9 @@ inline constexpr std::size_t list_size_max = 8UL << 20;
 /// GPUs with equal configurations should have equal measurements. Unknown values are empty.
 struct Configuration {
   std::string signer;  ///< The chip's name in its certificate.
-  /// Empty if the versions are signed: a VBIOS is made for one model, and a host must not be able
-  /// to move a GPU to another group by renaming it.
+  /// The model that most GPUs of the group claim, or empty if the versions are signed. It separates
+  /// no groups, because a VBIOS is made for one model, and a GPU must not escape a comparison by
+  /// its name.
   std::string model;
   std::string driver;
   std::string vbios;

@@ -21,11 +21,13 @@ Outcome<void> add_record_reports(const std::string& file, const std::string& sim
   options.files = {file};
   options.simulation_root = simulation_root;
   DAYMARK_TRY(const stocktake::StocktakeResult result, stocktake::compare_files(options, now));
-  for (const stocktake::GpuResult& gpu : result.accelerators) {
-    std::string name = gpu.serial.empty() ? gpu.uuid : gpu.serial;
-    if (name.empty()) name = fmt::format("{}#{}", gpu.chassis, out.skipped.size());
+  const std::vector<std::string> names = gpu_names_of(result);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const stocktake::GpuResult& gpu = result.accelerators[i];
+    const std::string& name = names[i];
     if (gpu.measurements) {
-      out.reports.push_back({name, gpu.host, gpu.model, gpu.device, gpu.time, gpu.measurements});
+      out.reports.emplace_back(report_of(gpu, name, file)).measurements =
+          out.pool.share(gpu.measurements);
     } else {
       const bool is_invalid = gpu.standing == stocktake::GpuStatus::refused ||
                               gpu.standing == stocktake::GpuStatus::twice;

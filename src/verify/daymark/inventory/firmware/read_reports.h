@@ -18,6 +18,7 @@ struct Inputs {
   std::vector<Report> reports;
   std::vector<Skipped> skipped;
   bool is_simulation = false;
+  stocktake::MeasurementPool pool;
 };
 
 /// A report without certificates uses NAME.pem or else chain.pem in its directory.

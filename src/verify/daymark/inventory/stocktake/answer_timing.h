@@ -6,6 +6,7 @@
 #include "daymark/base/units.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/geo/lat_lon.h"
+#include "daymark/locate/gpu/observation.h"
 
 namespace daymark::stocktake {
 
@@ -19,6 +20,11 @@ struct RoundTrip {
 
 struct AnswerTiming {
   std::vector<RoundTrip> round_trips;  ///< It is not empty.
+  double site_km = 0;  ///< The upper bound on the distance from its site, or 0 without a site.
 };
+
+/// Rounds outward, by up to 10% and a second, so that the hosts of one site share a few regions.
+/// `trips` must not be empty.
+[[nodiscard]] locate::Observation observation_of(const std::vector<RoundTrip>& trips);
 
 }  // namespace daymark::stocktake

@@ -80,6 +80,10 @@ struct ExpectedList {
 /// SHA-256("daymark stocktake serial v1" || 00 || salt || serial).
 [[nodiscard]] Digest hash_serial(const Digest& salt, std::string_view serial);
 
+/// The nonce of a challenge that is made before its window opens. Hosts may get such a challenge
+/// early, so it proves no date. Whoever has the list can recognise it by this nonce.
+[[nodiscard]] Digest scheduled_nonce(const Digest& salt);
+
 /// Normalises a serial so that the spellings on labels, in drivers and in spreadsheets compare
 /// equal. It removes white space, hyphens and leading zeros, and converts letters to upper case and
 /// full-width characters to ASCII. A serial of only zeros, which drivers report for a board that

@@ -69,7 +69,7 @@ class AnswerChecker {
     if (issued == context_.challenges.end()) {
       return refuse_all({errc::stocktake_other_challenge, no_field, 0});
     }
-    apply_location(check_location(context_.challenges, issued->challenge, answer_));
+    apply_location(check_location(context_, issued->challenge, answer_, out_.is_from_bmc));
     out_.time = out_.host.time.value_or(issued->challenge.from);
     if (out_.host.refused) return;
     check_description();

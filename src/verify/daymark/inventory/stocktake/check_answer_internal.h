@@ -30,6 +30,7 @@ struct CheckContext {
   std::vector<IssuedChallenge> challenges;
   const evidence::NvidiaVerifier* reports = nullptr;
   UnixMillis as_of;
+  std::optional<UnixMillis> now;  ///< Answers that are dated later are refused.
   std::vector<KnownTpm> tpms;
   /// Empty if the auditor supplied none, or an error if they can't be parsed.
   std::optional<Result<evidence::EkAuthorities>> tpm_authorities;
@@ -89,10 +90,9 @@ struct LocationCheck {
   std::shared_ptr<const AnswerTiming> timing;
 };
 
-/// `challenge` is the one that was answered, and must be among `issued`.
-[[nodiscard]] LocationCheck check_location(std::span<const IssuedChallenge> issued,
-                                           const Challenge& challenge,
-                                           const StocktakeAnswer& answer);
+/// `challenge` is the one that was answered, and must be among those of the context.
+[[nodiscard]] LocationCheck check_location(const CheckContext& context, const Challenge& challenge,
+                                           const StocktakeAnswer& answer, bool is_from_bmc);
 
 /// True if these are two spellings of the same site.
 [[nodiscard]] bool is_same_site(const std::string& a, const std::string& b);

@@ -5,7 +5,7 @@
 #include "daymark/inventory/stocktake/answer_timing.h"
 #include "daymark/inventory/stocktake/check_answer_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/locate/options.h"
+#include "daymark/locate/verdict.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::stocktake::internal {
@@ -78,13 +78,47 @@ const Site* best_fitting_site(const Challenge& challenge,
 
 /// Uses the first beacon that saw the answer, because the answer existed by then.
 void check_time(const Challenge& challenge, const std::vector<RoundTrip>& measurements,
-                LocationCheck& out) {
-  if (measurements.empty()) return;
-  const RoundTrip& first = *std::ranges::min_element(measurements, {}, &RoundTrip::time);
-  out.time = first.time;
-  out.timing = std::make_shared<const AnswerTiming>(AnswerTiming{measurements});
-  if (first.time + first.clock_error < challenge.from) out.time_reason.code = errc::stocktake_early;
-  if (first.time - first.clock_error > challenge.until) out.time_reason.code = errc::stocktake_late;
+                std::optional<UnixMillis> now, LocationCheck& out) {
+  constexpr Millis clock_tolerance = minutes(5);
+  if (!measurements.empty()) {
+    const RoundTrip& first = *std::ranges::min_element(measurements, {}, &RoundTrip::time);
+    out.time = first.time;
+    if (first.time + first.clock_error < challenge.from)
+      out.time_reason.code = errc::stocktake_early;
+    if (first.time - first.clock_error > challenge.until)
+      out.time_reason.code = errc::stocktake_late;
+  }
+  if (now && out.time.value_or(challenge.from) > *now + clock_tolerance)
+    out.time_reason.code = errc::stocktake_future;
+}
+
+/// For an answer that no single beacon puts at its site. Several beacons together may do so, or
+/// they may rule the site out. A collector of BMC answers may be anywhere, so it rules out nothing.
+void compare_region(const std::vector<RoundTrip>& measurements, bool is_from_bmc,
+                    LocationCheck& out) {
+  out.far.code = errc::stocktake_far;
+  const double radius_km = out.hall->radius_km;
+  const auto site = geo::Zone::within(place_of(out.hall->place), {radius_km * metres_per_km});
+  if (!site) return;
+  const auto found = locate::judge(
+      {}, observation_of(measurements).measurements,
+      {.zone = *site, .widening_km_per_s = locate::moving_km_per_s, .with_region = false});
+  if (!found) return;
+  if (found->verdict == geo::Verdict::inside) {
+    out.far = {};
+    out.km_most = radius_km;
+  } else if (found->verdict == geo::Verdict::outside && !is_from_bmc) {
+    out.far.code = errc::stocktake_outside;
+  }
+}
+
+void check_site(const CheckContext& context, const Challenge& challenge, const std::string& name,
+                const std::vector<RoundTrip>& measurements, LocationCheck& out) {
+  out.hall = find_site(context.challenges, challenge, name);
+  out.is_named = out.hall != nullptr;
+  if (!out.is_named) out.hall = best_fitting_site(challenge, measurements);
+  if (out.hall != nullptr && !measurements.empty())
+    out.km_most = km_most_from(*out.hall, measurements);
 }
 
 }  // namespace
@@ -101,22 +135,20 @@ bool is_far_from_beacons(const Site& site, const Challenge& challenge) {
   });
 }
 
-LocationCheck check_location(std::span<const IssuedChallenge> issued, const Challenge& challenge,
-                             const StocktakeAnswer& answer) {
+LocationCheck check_location(const CheckContext& context, const Challenge& challenge,
+                             const StocktakeAnswer& answer, bool is_from_bmc) {
   LocationCheck out;
   const std::vector<RoundTrip> measurements = measurements_of(challenge, answer);
-  check_time(challenge, measurements, out);
+  check_time(challenge, measurements, context.now, out);
   // Otherwise a late host would do better by avoiding the beacons.
   if (!challenge.beacons.empty() && measurements.empty()) out.far.code = errc::stocktake_untimed;
-  if (challenge.halls.empty()) return out;
-  out.hall = find_site(issued, challenge, answer.statement.hall);
-  out.is_named = out.hall != nullptr;
-  if (!out.is_named) out.hall = best_fitting_site(challenge, measurements);
-  if (out.hall != nullptr && !measurements.empty())
-    out.km_most = km_most_from(*out.hall, measurements);
-  if (out.km_most && out.hall->radius_km > 0 && *out.km_most > out.hall->radius_km) {
-    out.far.code = errc::stocktake_far;
-  }
+  if (!challenge.halls.empty())
+    check_site(context, challenge, answer.statement.hall, measurements, out);
+  if (measurements.empty()) return out;
+  if (out.km_most && out.hall->radius_km > 0 && *out.km_most > out.hall->radius_km)
+    compare_region(measurements, is_from_bmc, out);
+  out.timing =
+      std::make_shared<const AnswerTiming>(AnswerTiming{measurements, out.km_most.value_or(0)});
   return out;
 }
 

@@ -4,9 +4,9 @@
 #include <array>
 #include <atomic>
 #include <map>
-#include <set>
 #include <thread>
 
+#include "daymark/inventory/stocktake/claims.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -46,25 +46,18 @@ void run_on_cores(const auto& work, [[maybe_unused]] std::size_t most) {
   work();
 }
 
-using SharedMeasurements = std::shared_ptr<const SignedMeasurements>;
-
-struct ByMeasurements {
-  bool operator()(const SharedMeasurements& a, const SharedMeasurements& b) const {
-    return *a < *b;
-  }
-};
-
 }  // namespace
 
 struct InventoryComparison::State {
   internal::CheckContext context;
   std::optional<evidence::NvidiaVerifier> own_verifier;
   const StocktakeResult* before = nullptr;
+  const ReaderChoices* reader = nullptr;
   std::vector<ExpectedAccelerator> expected;
   std::vector<WaitingAnswer> waiting;
   std::size_t waiting_bytes = 0;
   std::vector<internal::CheckedAnswer> checked_answers;
-  std::set<SharedMeasurements, ByMeasurements> distinct_measurements;
+  MeasurementPool measurements;
   std::map<std::string, ComputeResult> compute_by_host;
   std::map<Digest, std::string> host_of_task;
   StocktakeResult out;
@@ -79,7 +72,8 @@ struct InventoryComparison::State {
     out.skipped_rows += list.skipped_rows;
     out.challenges.push_back({challenge.title, digest, challenge.from, challenge.until,
                               list.accelerators.size(), challenge.beacons.size(),
-                              checks_place(challenge), challenge.beacons});
+                              checks_place(challenge), challenge.beacons,
+                              challenge.number == scheduled_nonce(list.salt)});
   }
 
   /// Verifies the buffered answers on all cores, preserving their order.
@@ -98,8 +92,7 @@ struct InventoryComparison::State {
     waiting_bytes = 0;
     for (internal::CheckedAnswer& answer : std::span(checked_answers).subspan(first)) {
       for (internal::Claim& claim : answer.claims) {
-        if (claim.measurements)
-          claim.measurements = *distinct_measurements.insert(claim.measurements).first;
+        if (claim.measurements) claim.measurements = measurements.share(claim.measurements);
       }
     }
   }
@@ -157,6 +150,8 @@ InventoryComparison::InventoryComparison(const Challenge& challenge, const Diges
     if (key) state.context.tpms.push_back({*std::move(key), encoded});
   }
   state.before = options.before;
+  state.reader = options.reader;
+  if (options.reader != nullptr) state.context.now = options.reader->query.now;
   if (!options.tpm_authorities.empty()) {
     state.context.tpm_authorities = evidence::EkAuthorities::create(options.tpm_authorities);
   }
@@ -211,6 +206,7 @@ StocktakeResult InventoryComparison::finish() && {
       internal::ListIndex(std::move(state.expected), state.context.challenges),
       internal::PreviousResult(state.before)};
   internal::compare_with_list(std::move(state.checked_answers), with, state.out);
+  if (state.reader != nullptr) apply_reader_choices(*state.reader, state.out);
   for (const auto& [host, result] : state.compute_by_host)
     state.out.compute.push_back(std::make_shared<const ComputeResult>(result));
   return std::move(state.out);

@@ -12,6 +12,7 @@
 //   find_duplicates.cc  finds a key, serial, chassis or TPM that is in two locations
 //   compare_list.cc     compares each GPU with the list and with the previous result
 //   assign_rows.cc      assigns GPUs to rows and reports the remaining rows as missing
+//   claims.cc           finds each host's region, and the dates that the reader can trust
 //
 // A contradiction is always based on something that was signed or stated, never on a delay: a short
 // round trip proves that a host is near, but a long one proves nothing. If two statements conflict
@@ -33,6 +34,10 @@ namespace daymark::evidence {
 class AscendRoots;
 class Basis;
 }  // namespace daymark::evidence
+
+namespace daymark::locate {
+struct Location;
+}  // namespace daymark::locate
 
 namespace daymark::stocktake {
 
@@ -64,6 +69,7 @@ enum class Signer : unsigned char {
 
 struct AnswerTiming;
 struct ComputeResult;
+struct ReaderChoices;
 struct SignedMeasurements;
 
 struct GpuResult {
@@ -102,6 +108,9 @@ struct GpuResult {
   std::shared_ptr<const AnswerTiming> timing = nullptr;
   /// Set if it has moved since the previous result, and the list names its new site.
   std::string moved_from = {};  // NOLINT(readability-redundant-member-init)
+  /// The region of its own host. Null if that was not measured, or the reader did not ask for it.
+  std::shared_ptr<const locate::Location> location = nullptr;
+  bool is_date_proved = false;  ///< By a beacon or a challenge that the reader trusts.
 };
 
 /// The result for one host's answer as a whole.
@@ -129,6 +138,7 @@ struct ChallengeSummary {
   std::size_t beacons = 0;
   bool checks_place = false;  ///< True if there are beacons and every site has a radius.
   std::vector<ListeningBeacon> beacon_list = {};  // NOLINT(readability-redundant-member-init)
+  bool is_scheduled = false;                      ///< True if it was made before its window opened.
 };
 
 struct StocktakeResult {
@@ -148,6 +158,7 @@ struct StocktakeResult {
   /// The best compute challenge of each host, sorted by host. These change no GPU's status.
   // NOLINTNEXTLINE(readability-redundant-member-init)
   std::vector<std::shared_ptr<const ComputeResult>> compute = {};
+  bool has_zone = false;  ///< True if the reader asked about countries or another zone.
 };
 
 [[nodiscard]] std::size_t count_of(const StocktakeResult& result, GpuStatus status);
@@ -178,6 +189,8 @@ struct CompareOptions {
   const evidence::StapledAnswers* revocation = nullptr;
   /// Without these, no Ascend quote counts as a signature. They must outlive the comparison.
   const evidence::AscendRoots* ascend_roots = nullptr;
+  /// Without it, nothing is trusted and no region is computed. It must outlive the comparison.
+  const ReaderChoices* reader = nullptr;
   // NOLINTEND(readability-redundant-member-init)
 };
 

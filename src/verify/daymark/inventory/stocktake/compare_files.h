@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "daymark/base/failure.h"
+#include "daymark/inventory/stocktake/claims.h"
 #include "daymark/inventory/stocktake/compare.h"
 #include "daymark/inventory/stocktake/output_files.h"
 
@@ -26,10 +27,14 @@ struct CompareFilesOptions {
   /// When certificates must be valid. The default is the end of the window, or now if that is
   /// earlier, so that verifying the same files years later gives the same result.
   std::optional<UnixMillis> as_of;
+  /// The SHA-256 of challenges that the reader made, and the public key files of beacons.
+  std::vector<std::string> trust;
+  ReaderChoices reader;  ///< The comparison adds `trust` and the time to it.
 };
 
 /// Errors: errc::stocktake_rehearsal for the record of a simulation without `simulation_root`,
-/// errc::stocktake_windows, errc::stocktake_before, and those of open_stocktake and of the files.
+/// errc::stocktake_windows, errc::stocktake_before, errc::stocktake_trust, and those of
+/// open_stocktake and of the files.
 [[nodiscard]] Outcome<StocktakeResult> compare_files(const CompareFilesOptions& options,
                                                      UnixMillis now);
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <memory>
 
+#include "daymark/base/hex.h"
+#include "daymark/crypto/key_file.h"
 #include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/tpm/tpm_key.h"
@@ -60,10 +62,29 @@ class FileComparison {
       DAYMARK_TRY(input.head.before, previous_result_json());
     }
     DAYMARK_CHECK(check_root(input.head, options_.files.front()));
-    return compare(input);
+    DAYMARK_TRY(const ReaderChoices reader, reader_choices(now));
+    return compare(input, &reader);
   }
 
  private:
+  [[nodiscard]] Outcome<ReaderChoices> reader_choices(UnixMillis now) const {
+    constexpr std::size_t key_file_max = 64UL << 10;
+    ReaderChoices out = options_.reader;
+    out.query.now = std::max(now, options_.as_of.value_or(now));
+    for (const std::string& text : options_.trust) {
+      if (const auto challenge = from_hex_fixed<sizeof(Digest)>(text)) {
+        out.challenges.push_back(*challenge);
+        continue;
+      }
+      const auto content = read_(text, key_file_max);
+      if (!content) return refuse(errc::stocktake_trust, text);
+      const auto keys = crypto::parse_public_keys(text_of(*content));
+      if (!keys) return refuse(errc::stocktake_trust, text);
+      out.beacons.push_back(keys->sign);
+    }
+    return out;
+  }
+
   [[nodiscard]] Outcome<void> add_tpm_files(RecordHead& head) const {
     for (const std::string& file : options_.tpm_keys) {
       DAYMARK_TRY(std::vector<Byte> key, read_(file, evidence::tpm_key_file_max));
@@ -92,14 +113,16 @@ class FileComparison {
     if (!is_record_file(content)) return std::string(text_of(content));
     DAYMARK_TRY(StocktakeInput input, load_record(file, std::move(content)));
     DAYMARK_CHECK(check_root(input.head, file));
-    DAYMARK_TRY(const StocktakeResult result, compare(input));
+    DAYMARK_TRY(const StocktakeResult result, compare(input, nullptr));
     return to_json(result);
   }
 
-  [[nodiscard]] Outcome<StocktakeResult> compare(const StocktakeInput& input) const {
+  [[nodiscard]] Outcome<StocktakeResult> compare(const StocktakeInput& input,
+                                                 const ReaderChoices* reader) const {
     const RecordHead& head = input.head;
     CompareOptions options{head.as_of, &verifier_,    head.rehearsal,
                            nullptr,    head.tpm_keys, head.tpm_authorities};
+    options.reader = reader;
     std::optional<evidence::AscendRoots> ascend_roots;
     if (const std::string& file = options_.ascend_root; !file.empty()) {
       DAYMARK_TRY(const std::vector<Byte> content, read_(file, evidence::ascend_roots_max));

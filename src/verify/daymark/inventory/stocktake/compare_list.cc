@@ -24,6 +24,16 @@ bool may_be_same(const std::string& a, const std::string& b) {
   return a.empty() || b.empty() || a == b;
 }
 
+// A previous result in JSON has no dates, and only their order matters.
+constexpr UnixMillis previous_time{1};
+constexpr UnixMillis current_time{2};
+
+evidence::DeviceObservation key_observation(UnixMillis time, const Digest& device, Signer signer) {
+  // Results of version 0.2 name no signer.
+  const auto kind = static_cast<unsigned>(signer == Signer::none ? Signer::gpu : signer);
+  return {evidence::DeviceClaim::identity, {}, {}, time, false, device, kind};
+}
+
 class StatusClassifier {
  public:
   StatusClassifier(const ComparisonInput& with, const ReportedGpu& shown)
@@ -57,8 +67,11 @@ class StatusClassifier {
       say(GpuStatus::twice, shown_.twice, place_words(other.hall, other.host));
       if (shown_.twice == errc::stocktake_device_twice) add_other_serial();
     } else if (shown_.answer->far.code != Errc{}) {
-      say(GpuStatus::elsewhere, shown_.answer->far.code,
-          host_.km_most ? fmt::format("≤ {:.0f} km", *host_.km_most) : "");
+      const Errc code = shown_.answer->far.code;
+      say(GpuStatus::elsewhere, code,
+          host_.km_most && code != errc::stocktake_outside
+              ? fmt::format("≤ {:.0f} km", *host_.km_most)
+              : "");
     } else if (rows_.empty()) {
       say(GpuStatus::unexpected,
           serial.empty() ? errc::stocktake_no_serial : errc::stocktake_unlisted);
@@ -96,10 +109,9 @@ class StatusClassifier {
   }
 
   bool is_moved() {
-    const GpuResult* const same =
-        claim_.is_signed() ? with_.history.by_device(claim_.device) : nullptr;
-    if (same != nullptr && !may_be_same(same->serial, claim_.serial)) {
-      say(GpuStatus::moved, errc::stocktake_relabelled, same->serial);
+    const std::string* const earlier = with_.history.earlier_serial_of(claim_);
+    if (earlier != nullptr && !may_be_same(*earlier, claim_.serial)) {
+      say(GpuStatus::moved, errc::stocktake_relabelled, *earlier);
       return true;
     }
     const GpuResult* const before = with_.history.by_serial(claim_.serial);
@@ -114,11 +126,8 @@ class StatusClassifier {
   }
 
   bool is_changed_since(const GpuResult& before) {
-    // Results of version 0.2 name no signer. Keys of different kinds can't be compared.
-    const Signer earlier = before.signer == Signer::none ? Signer::gpu : before.signer;
-    const bool both_signed = before.device != Digest{} && earlier == claim_.signer;
     const std::string old_place = place_words(before.hall, before.host);
-    if (both_signed && before.device != claim_.device) {
+    if (with_.history.has_new_key(claim_)) {
       say(GpuStatus::moved, errc::stocktake_replaced, old_place);
       return true;
     }
@@ -219,7 +228,7 @@ bool ListIndex::fits(const ExpectedAccelerator& row, const std::string& site) {
   return row.hall.empty() || is_same_site(row.hall, site);
 }
 
-PreviousResult::PreviousResult(const StocktakeResult* before) {
+PreviousResult::PreviousResult(const StocktakeResult* before) : keys_(current_time) {
   if (before == nullptr) return;
   for (const GpuResult& one : before->accelerators) {
     const bool was_there = one.standing != GpuStatus::missing &&
@@ -227,7 +236,8 @@ PreviousResult::PreviousResult(const StocktakeResult* before) {
     if (!was_there) continue;
     if (!one.serial.empty() && serials_.try_emplace(one.serial, &one).second)
       ++host_sizes_[one.host];
-    if (one.device != Digest{}) devices_.try_emplace(one.device, &one);
+    if (one.device != Digest{})
+      keys_.add(one.serial, key_observation(previous_time, one.device, one.signer));
   }
 }
 
@@ -236,9 +246,12 @@ const GpuResult* PreviousResult::by_serial(const std::string& serial) const {
   return found == serials_.end() ? nullptr : found->second;
 }
 
-const GpuResult* PreviousResult::by_device(const Digest& device) const {
-  const auto found = devices_.find(device);
-  return found == devices_.end() ? nullptr : found->second;
+const std::string* PreviousResult::earlier_serial_of(const Claim& claim) const {
+  return claim.is_signed() ? keys_.serial_of(claim.device) : nullptr;
+}
+
+bool PreviousResult::has_new_key(const Claim& claim) const {
+  return keys_.is_new_key(claim.serial, key_observation(current_time, claim.device, claim.signer));
 }
 
 bool PreviousResult::is_same_host(const std::string& name, const CheckedAnswer& answer) const {

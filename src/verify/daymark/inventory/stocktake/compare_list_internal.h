@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "daymark/evidence/device_history.h"
 #include "daymark/inventory/stocktake/check_answer_internal.h"
 
 namespace daymark::stocktake::internal {
@@ -53,14 +54,18 @@ class PreviousResult {
 
   /// Returns null if the GPU was not found then.
   [[nodiscard]] const GpuResult* by_serial(const std::string& serial) const;
-  [[nodiscard]] const GpuResult* by_device(const Digest& device) const;
+
+  /// The serial that the key of this claim signed for then, or null.
+  [[nodiscard]] const std::string* earlier_serial_of(const Claim& claim) const;
+  /// True if only other keys of the same kind signed for its serial then.
+  [[nodiscard]] bool has_new_key(const Claim& claim) const;
 
   /// True if `answer` comes from the host that was called `name`, because most serials match.
   [[nodiscard]] bool is_same_host(const std::string& name, const CheckedAnswer& answer) const;
 
  private:
   std::map<std::string_view, const GpuResult*> serials_;
-  std::map<Digest, const GpuResult*> devices_;
+  evidence::DeviceHistory keys_;
   std::map<std::string_view, std::size_t> host_sizes_;
 };
 

@@ -96,8 +96,8 @@ class DuplicateFinder {
   /// signature.
   [[nodiscard]] auto support_of(const ReportedGpu& shown) const {
     const Claim& claim = *shown.claim;
-    const GpuResult* const before = claim.is_signed() ? history_.by_device(claim.device) : nullptr;
-    const bool had_serial = before != nullptr && before->serial == claim.serial;
+    const std::string* const earlier = history_.earlier_serial_of(claim);
+    const bool had_serial = earlier != nullptr && *earlier == claim.serial;
     const auto rows = listed_.rows_for(*shown.answer, claim);
     const std::string& site = shown.answer->host.hall;
     const bool is_listed_here = std::ranges::any_of(rows, [&](const ExpectedAccelerator& row) {

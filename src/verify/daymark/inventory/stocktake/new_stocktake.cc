@@ -53,11 +53,13 @@ Outcome<InventoryList> read_inventory_list(const std::string& path,
   return parse_inventory_list(content, path, options);
 }
 
-Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList inventory,
-                                       Random& random) {
+Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList inventory, Random& random,
+                                       UnixMillis now) {
   random.fill(challenge.number);
   const ExpectedList list{random.draw<sizeof(Digest)>(), inventory.accelerators,
                           count_unchecked_rows(inventory)};
+  if (now.value != 0 && challenge.from > now + minutes(5))
+    challenge.number = scheduled_nonce(list.salt);
   challenge.expected = hash_serials(list);
   std::vector<Byte> file = print_challenge(challenge);
   DAYMARK_CHECK(check_new_challenge(file));

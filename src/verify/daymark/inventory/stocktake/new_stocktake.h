@@ -23,9 +23,10 @@ struct NewStocktake {
 };
 
 /// Completes `challenge` with a nonce and the salted hashes of the inventory, and encodes both
-/// files. Errors: errc::usage_wrong or errc::stocktake_form if hosts would reject the challenge.
+/// files. `now` shows whether the window opens later.
+/// Errors: errc::usage_wrong or errc::stocktake_form if hosts would reject the challenge.
 [[nodiscard]] Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList inventory,
-                                                     Random& random);
+                                                     Random& random, UnixMillis now = {});
 
 /// Returns "site.list" for "site.challenge".
 [[nodiscard]] std::string list_path_for(const std::string& challenge_path);

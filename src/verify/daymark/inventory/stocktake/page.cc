@@ -93,7 +93,10 @@ class PageWriter {
                       name_of(standing), counted_title(standing), meaning_of(standing, language_));
       out += accelerators(standing);
     }
-    if (is_complete(judgement_)) out = "<p class=\"lead\">" + say(phrase::nothing_text) + "</p>\n";
+    if (is_complete(judgement_)) {
+      const Phrase& text = passes(judgement_) ? phrase::nothing_text : phrase::zone_attention_text;
+      out = "<p class=\"lead\">" + say(text) + "</p>\n";
+    }
     return heading(phrase::attention_text) + out + refused_answers();
   }
 

@@ -1,14 +1,18 @@
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/hex.h"
+#include "daymark/inventory/stocktake/place_summary_internal.h"
 #include "daymark/inventory/stocktake/result_print.h"
 
 namespace daymark::stocktake {
 
 namespace {
 
-std::string csv_line(const GpuResult& one, Language language, std::string_view root) {
+std::string csv_line(const GpuResult& one, Language language, std::string_view root,
+                     bool has_regions) {
   std::string out =
       fmt::format("{},L{},{},{}", name_of(one.standing), static_cast<unsigned>(one.level), root,
                   entry_of(one.reason.code).name);
@@ -20,7 +24,9 @@ std::string csv_line(const GpuResult& one, Language language, std::string_view r
     out += ',';
     out += csv_cell(text);
   }
-  return out + (one.is_extra ? ",yes\r\n" : ",no\r\n");
+  out += one.is_extra ? ",yes" : ",no";
+  if (has_regions) out += "," + csv_cell(internal::region_words(one, language));
+  return out + "\r\n";
 }
 
 }  // namespace
@@ -28,10 +34,14 @@ std::string csv_line(const GpuResult& one, Language language, std::string_view r
 std::string to_csv(const StocktakeResult& result, Language language) {
   std::string out =
       "standing,level,root,rule,serial,model,hall,host,uuid,device,reason,about,"
-      "listed_model,listed_hall,chassis,extra\r\n";
+      "listed_model,listed_hall,chassis,extra";
+  const bool has_regions = std::ranges::any_of(
+      result.accelerators, [](const GpuResult& one) { return one.location != nullptr; });
+  out += has_regions ? ",region\r\n" : "\r\n";
   const std::string_view nvidia_root = result.rehearsal ? "rehearsal" : "NVIDIA";
   for (const GpuResult& one : result.accelerators)
-    out += csv_line(one, language, one.signer == Signer::ascend ? "user" : nvidia_root);
+    out +=
+        csv_line(one, language, one.signer == Signer::ascend ? "user" : nvidia_root, has_regions);
   return out;
 }
 

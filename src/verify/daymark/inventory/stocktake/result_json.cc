@@ -8,6 +8,7 @@
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/place_summary_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -55,7 +56,9 @@ ordered_json accelerator_json(const GpuResult& one, Language language) {
           {"extra", one.is_extra},
           {"signer", signer_names.at(static_cast<std::size_t>(one.signer))},
           {"described_by_bmc", one.is_from_bmc},
-          {"moved_from", one.moved_from}};
+          {"moved_from", one.moved_from},
+          {"region", internal::region_words(one, language)},
+          {"date_proved", one.is_date_proved}};
 }
 
 ordered_json compute_json(const std::shared_ptr<const ComputeResult>& one) {
@@ -163,6 +166,9 @@ std::string to_json(const StocktakeResult& result, Language language) {
                           {"summary", summary_of(result, language)},
                           {"basis", to_json(basis_of(result))},
                           {"place_basis", to_json(place_basis_of(result))},
+                          {"model_basis", to_json(total_basis(result, model_basis_of))},
+                          {"time_basis", to_json(total_basis(result, time_basis_of))},
+                          {"passes", passes(result)},
                           {"counts", std::move(counts)},
                           {"limits", limits_of(result, language)}};
   std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);

@@ -1,9 +1,7 @@
 #include "daymark/inventory/stocktake/result_messages.h"
 
 #include <algorithm>
-#include <cmath>
 #include <iterator>
-#include <set>
 #include <tuple>
 
 #include "daymark/base/hex.h"
@@ -11,6 +9,7 @@
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
+#include "daymark/inventory/stocktake/place_summary_internal.h"
 #include "daymark/inventory/stocktake/totals.h"
 
 namespace daymark::stocktake {
@@ -52,26 +51,6 @@ bool is_claimed_present(const GpuResult& one) {
   return one.standing != GpuStatus::missing && one.standing != GpuStatus::refused;
 }
 
-std::string place_sentence(const StocktakeResult& result, Language language) {
-  const std::vector<ChallengeSummary>& all = result.challenges;
-  if (all.empty() || std::ranges::count(all, 0U, &ChallengeSummary::beacons) > 0)
-    return phrase::untimed_text.format(language);
-  if (!std::ranges::all_of(all, &ChallengeSummary::checks_place))
-    return phrase::unlocated_text.format(language);
-  const std::size_t shown = place_basis_of(result).shown();
-  if (shown == 0) {
-    const bool has_bmcs = std::ranges::any_of(result.accelerators, &GpuResult::is_from_bmc);
-    return (has_bmcs ? phrase::collector_text : phrase::place_not_shown_text).format(language);
-  }
-  std::set<std::string_view> hosts;
-  for (const GpuResult& one : result.accelerators)
-    if (basis_of(one).shown() > 0) hosts.insert(one.host);
-  double km = 0;
-  for (const HostResult& host : result.hosts)
-    if (hosts.contains(host.host)) km = std::max(km, host.km_most.value_or(0));
-  return phrase::place_reported_text.format(language, shown, std::ceil(km));
-}
-
 void add_beacon_limits(const StocktakeResult& result, Language language,
                        std::vector<std::string>& out) {
   for (const ChallengeSummary& challenge : result.challenges) {
@@ -97,7 +76,8 @@ std::string meaning_of(GpuStatus status, Language language) {
 std::string summary_of(const StocktakeResult& result, Language language) {
   std::string out = result.rehearsal ? phrase::simulation_mark.format(language) : "";
   out += describe(basis_of(result), phrase::identity_topic.in(language), language);
-  out += phrase::labels_ending.format(language) + place_sentence(result, language);
+  out +=
+      phrase::labels_ending.format(language) + internal::place_and_date_summary(result, language);
   const auto add = [&](const Phrase& text, const auto& applies) {
     const auto count = std::ranges::count_if(result.accelerators, applies);
     if (count > 0) out += text.format(language, count);
@@ -170,6 +150,7 @@ std::vector<std::string> limits_of(const StocktakeResult& result, Language langu
   out.push_back(
       (untimed < answers ? phrase::relay_limit : phrase::no_location_limit).format(language));
   add_beacon_limits(result, language, out);
+  if (untimed < answers) out.push_back(phrase::beacon_date_limit.format(language));
   if (untimed > 0) out.push_back(phrase::untimed_limit.format(language, untimed, answers));
   if (silent > 0) out.push_back(phrase::unsigned_limit.format(language, silent));
   add_tpm_limits(result, language, out);

@@ -55,6 +55,10 @@ Digest hash_serial(const Digest& salt, std::string_view serial) {
   return crypto::tagged_hash(serial_purpose, parts);
 }
 
+Digest scheduled_nonce(const Digest& salt) {
+  return crypto::tagged_hash("daymark stocktake scheduled v1", std::array{ByteView(salt)});
+}
+
 std::string normal_serial(std::string_view text) {
   std::string out;
   while (!text.empty()) {

@@ -13,8 +13,10 @@ SignedMeasurements measurements_of(const evidence::GenuineDevice& device,
   if (const auto status = report.find(evidence::OpaqueType::nvdec0_status))
     out.decoder_status.assign(status->begin(), status->end());
   out.values.reserve(report.blocks.size());
-  for (const evidence::MeasurementBlock& one : report.blocks)
-    out.values.push_back({one.index, one.type, one.raw, {one.value.begin(), one.value.end()}});
+  for (const evidence::MeasurementBlock& one : report.blocks) {
+    Measurement& added = out.values.emplace_back(one.index, one.type, one.raw);
+    if (!one.raw) added.value.assign(one.value.begin(), one.value.end());
+  }
   return out;
 }
 

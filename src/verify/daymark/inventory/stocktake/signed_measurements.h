@@ -2,6 +2,8 @@
 // reports they can be compared with.
 #pragma once
 
+#include <memory>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -14,7 +16,8 @@ struct Measurement {
   Byte index = 0;  ///< The number of the SPDM measurement block.
   evidence::SpdmValueType type{};
   bool is_raw = false;  ///< True for a plain value, and false for a hash.
-  std::vector<Byte> value;
+  /// Empty for a plain value. Those are never compared, and would make every device's set unique.
+  std::vector<Byte> value = {};  // NOLINT(readability-redundant-member-init)
   friend auto operator<=>(const Measurement&, const Measurement&) = default;
 };
 
@@ -34,6 +37,22 @@ struct SignedMeasurements {
   bool are_versions_signed = true;
   std::vector<Measurement> values;  ///< Sorted by index.
   friend auto operator<=>(const SignedMeasurements&, const SignedMeasurements&) = default;
+};
+
+/// Keeps one copy of equal measurements, which saves memory for large fleets.
+class MeasurementPool {
+ public:
+  using Shared = std::shared_ptr<const SignedMeasurements>;
+
+  /// Returns the pool's copy. `one` must not be null.
+  [[nodiscard]] Shared share(const Shared& one) { return *distinct_.insert(one).first; }
+
+ private:
+  struct ByValue {
+    bool operator()(const Shared& a, const Shared& b) const { return *a < *b; }
+  };
+
+  std::set<Shared, ByValue> distinct_;
 };
 
 /// `device` must be the result of verifying `report`.

@@ -3,20 +3,13 @@
 #include <algorithm>
 #include <map>
 
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 
 namespace daymark::stocktake {
 
 using evidence::Basis;
-using evidence::Source;
 
 namespace {
-
-bool is_site_unchecked(const GpuResult& one) {
-  return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
-         normal_site(one.listed_hall) != normal_site(one.hall);
-}
 
 /// "H20" and "NVIDIA H20" get the same key.
 std::string model_key(const std::string& model) {
@@ -31,46 +24,25 @@ bool is_row(const GpuResult& one) {
   return !one.is_extra && one.standing != GpuStatus::unexpected;
 }
 
-Basis basis_of(const GpuResult& one) {
-  const Source source = one.is_from_bmc ? Source::bmc : Source::host;
-  const Basis reported = Basis::reported(source, one.level, one.time);
-  const Basis differs = Basis::differs(source, one.time);
-  // Only these two rest on what the device signed.
-  if (one.reason.code == errc::stocktake_device_twice ||
-      one.reason.code == errc::stocktake_other_model)
-    return Basis::contradicted(one.signer == Signer::erot ? Source::erot : Source::chip, one.time);
-  switch (one.standing) {
-    case GpuStatus::present: return one.proof ? *one.proof : reported;
-    case GpuStatus::vouched:
-    case GpuStatus::declared: return reported;
-    case GpuStatus::twice:
-    case GpuStatus::moved:
-    case GpuStatus::unexpected: return differs;
-    case GpuStatus::missing:
-    case GpuStatus::elsewhere:
-    case GpuStatus::refused: break;
-  }
-  return one.reason.code == errc::stocktake_stated_model ? differs : Basis::not_shown();
-}
-
 Basis basis_of(const StocktakeResult& result) {
-  Basis out;
-  for (const GpuResult& one : result.accelerators)
-    if (is_row(one)) out += basis_of(one);
-  return out;
+  return total_basis(result, [](const GpuResult& one) { return basis_of(one); });
 }
 
 Basis place_basis_of(const StocktakeResult& result) {
   const bool has_radius = std::ranges::all_of(result.challenges, &ChallengeSummary::checks_place);
-  Basis out;
-  for (const GpuResult& one : result.accelerators) {
-    if (!is_row(one)) continue;
-    const bool is_measured = has_radius && one.timing && !one.is_from_bmc &&
-                             basis_of(one).shown() > 0 && !is_site_unchecked(one);
-    out += is_measured ? Basis::reported(Source::host, Level::host_signed, one.time)
-                       : Basis::not_shown();
-  }
-  return out;
+  return total_basis(result, [&](const GpuResult& one) {
+    const Basis site = site_basis_of(one, result);
+    if (!result.has_zone) return site;
+    return has_radius || site.is_adverse() ? zone_basis_of(one).with(site) : zone_basis_of(one);
+  });
+}
+
+bool passes(const StocktakeResult& result) {
+  const auto is_in_zone = [](const GpuResult& one) {
+    return one.location && one.location->holds();
+  };
+  return is_complete(result) &&
+         (!result.has_zone || std::ranges::all_of(result.accelerators, is_in_zone));
 }
 
 std::size_t total_of(const StocktakeResult& result, GpuStatus status) {

@@ -4,23 +4,33 @@
 #include <string>
 #include <vector>
 
-#include "daymark/evidence/basis.h"
-#include "daymark/inventory/stocktake/compare.h"
+#include "daymark/inventory/stocktake/claims.h"
 
 namespace daymark::stocktake {
 
 /// True if the entry counts for a row of the list.
 [[nodiscard]] bool is_row(const GpuResult& one);
 
-/// Returns the evidence for the claim that this GPU answered as the list describes it.
-[[nodiscard]] evidence::Basis basis_of(const GpuResult& one);
+/// Adds up the evidence for one claim of claims.h over all rows of the list.
+template <class Claim>
+[[nodiscard]] evidence::Basis total_basis(const StocktakeResult& result, const Claim& claim) {
+  evidence::Basis out;
+  for (const GpuResult& one : result.accelerators)
+    if (is_row(one)) out += claim(one);
+  return out;
+}
 
-/// Returns the combined evidence for all rows of the list.
+/// Returns the evidence that the rows answered as the list describes them.
 [[nodiscard]] evidence::Basis basis_of(const StocktakeResult& result);
 
-/// Returns the evidence that the rows are within the radius of their sites. Beacons measure the
-/// machine that answers, so this is at most reported, and not shown for answers from BMCs.
+/// Returns the evidence that the rows are at their sites, and in the zone if the reader asked about
+/// one. Beacons measure the machine that answers, so this is at most reported, and not shown for
+/// answers from BMCs.
 [[nodiscard]] evidence::Basis place_basis_of(const StocktakeResult& result);
+
+/// True if the result is complete and, if the reader asked about a zone, recent measurements by
+/// trusted beacons put every GPU's host in it.
+[[nodiscard]] bool passes(const StocktakeResult& result);
 
 /// Like count_of, but without the extra entries.
 [[nodiscard]] std::size_t total_of(const StocktakeResult& result, GpuStatus status);

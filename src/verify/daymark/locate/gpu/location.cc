@@ -6,6 +6,7 @@
 #include <ranges>
 
 #include "daymark/base/time.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/gpu/phrases_internal.h"
 #include "daymark/locate/parallel_internal.h"
@@ -76,8 +77,9 @@ const Phrase& relation_to(const geo::Zone& zone, bool is_inside) {
   return is_inside != is_excluded ? phrase::inside : phrase::outside;
 }
 
-Outcome<Translated> sentence_of(const Location& location, Question question,
-                                const geo::PlaceNames& names) {
+/// Also sets `location.claims`.
+Outcome<Translated> finding_of(Location& location, Question question,
+                               const geo::PlaceNames& names) {
   const auto& circle = location.circle;
   Translated out = phrase::unknown;
   if (circle) out = phrase::within.format_all(std::lround(circle->radius_km), circle->city.name);
@@ -89,7 +91,7 @@ Outcome<Translated> sentence_of(const Location& location, Question question,
     if (claims.size() > 1) {
       question.zone = claim;
       DAYMARK_TRY(const PlaceVerdict part, judge({}, location.observation.measurements, question));
-      verdict = part.verdict;
+      verdict = location.claims.emplace_back(part.verdict);
     }
     const Phrase& relation = verdict == geo::Verdict::undecided
                                  ? phrase::undecided
@@ -102,6 +104,8 @@ Outcome<Translated> sentence_of(const Location& location, Question question,
 void add_doubts(Location& location, const LocationQuery& query) {
   constexpr Millis clock_tolerance = minutes(5);
   const Observation& seen = location.observation;
+  location.sentence = location.finding;
+  location.doubts.clear();
   if (seen.measurements.empty()) return;
   const auto add = [&](EvidenceDoubt doubt, const Phrase& text) {
     location.doubts.push_back(doubt);
@@ -111,6 +115,15 @@ void add_doubts(Location& location, const LocationQuery& query) {
   if (!query.now) return;
   if (*query.now - seen.as_of > query.max_age) add(EvidenceDoubt::too_old, phrase::too_old);
   if (seen.as_of > *query.now + clock_tolerance) add(EvidenceDoubt::future, phrase::from_future);
+}
+
+std::string measurements_key(const Observation& seen) {
+  std::string out = fmt::format("{} {}\n", seen.faults, static_cast<int>(seen.method));
+  for (const Measurement& one : seen.measurements) {
+    out += fmt::format("{} {} {} {} {} {} {}\n", one.id, one.operator_name, one.place.latitude(),
+                       one.place.longitude(), one.rtt_ms, one.age.value, one.margin_km);
+  }
+  return out;
 }
 
 }  // namespace
@@ -147,8 +160,42 @@ Outcome<Location> find_location(Observation observation, const LocationQuery& qu
     out.circle = circle_around(*out.verdict.region, names);
   out.observation = std::move(observation);
   out.has_zone = query.zone.has_value();
-  DAYMARK_TRY(out.sentence, sentence_of(out, question, names));
+  DAYMARK_TRY(out.finding, finding_of(out, question, names));
   add_doubts(out, query);
+  return out;
+}
+
+evidence::Basis basis_of(const Location& location) {
+  using enum evidence::Source;
+  using evidence::Basis;
+  const Observation& seen = location.observation;
+  const auto is_about_time = [](EvidenceDoubt one) { return one != EvidenceDoubt::untrusted; };
+  if (std::ranges::any_of(location.doubts, is_about_time)) return Basis::not_shown();
+  if (location.verdict.verdict == geo::Verdict::outside) {
+    // Pings are unsigned, and measure an address that need not be the GPU's host.
+    if (seen.method == Method::ping) return Basis::differs(third_party, seen.as_of);
+    return seen.is_trusted ? Basis::contradicted(third_party, seen.as_of)
+                           : Basis::differs(unknown_signer, seen.as_of);
+  }
+  const bool is_shown = location.has_zone ? location.verdict.verdict == geo::Verdict::inside
+                                          : location.circle.has_value();
+  if (!is_shown) return Basis::not_shown();
+  const Basis out = Basis::reported(seen.method == Method::ping ? third_party : host,
+                                    location.verdict.level, seen.as_of);
+  return seen.is_trusted ? out : out.untrusted();
+}
+
+Outcome<Location> Locator::find(Observation observation) {
+  const std::string key = measurements_key(observation);
+  if (!by_measurements_.contains(key)) {
+    DAYMARK_TRY(Location found, find_location(observation, query_, names_));
+    by_measurements_.emplace(key, std::move(found));
+  }
+  Location out = by_measurements_.at(key);
+  out.verdict.target = observation.target;
+  if (out.verdict.as_of) out.verdict.as_of = observation.as_of;
+  out.observation = std::move(observation);
+  add_doubts(out, query_);
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
+#include "daymark/evidence/basis.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/gpu/phrases_internal.h"
 
@@ -152,14 +153,15 @@ std::string LocationPrinter::table(std::span<const Location> locations) const {
   for (const Location& one : locations) {
     const Observation& seen = one.observation;
     const bool is_measured = !seen.measurements.empty();
-    out.add_row({seen.target, to_hex(seen.gpus.at(0).chip.view()).substr(0, 8),
-                 is_measured ? level_of(one) : "-",
-                 is_measured ? age_of(seen.as_of, now, language) : "-",
-                 std::to_string(seen.measurements.size()), in_language(one.sentence, language)});
+    out.add_row(
+        {seen.target, seen.gpus.empty() ? "-" : to_hex(seen.gpus.front().chip.view()).substr(0, 8),
+         is_measured ? level_of(one) : "-", is_measured ? age_of(seen.as_of, now, language) : "-",
+         std::to_string(seen.measurements.size()), in_language(one.sentence, language)});
   }
   for (const Phrase& limit : limits_of(locations.front().observation))
     out.add_line(limit.format(language));
-  out.add_line(phrase::see_details.format(language));
+  if (!locations.front().observation.gpus.empty())
+    out.add_line(phrase::see_details.format(language));
   return out.str();
 }
 
@@ -172,6 +174,7 @@ Json LocationPrinter::json(const Location& location) const {
     if (location.verdict.region) out["verdict"] = out["reason"] = nullptr;
   }
   out["summary"] = in_language(location.sentence, language);
+  out["basis"] = to_json(basis_of(location));
   constexpr std::array doubts{"untrusted", "too_old", "future"};
   out["doubts"] = Json::array();
   for (const EvidenceDoubt doubt : location.doubts)

@@ -1,0 +1,207 @@
+#include "daymark/inventory/stocktake/claims.h"
+
+#include <algorithm>
+#include <map>
+
+#include <fmt/format.h>
+
+#include "daymark/inventory/stocktake/answer_timing.h"
+#include "daymark/inventory/stocktake/errors.h"
+
+namespace daymark::stocktake {
+
+using evidence::Basis;
+using evidence::Source;
+
+namespace {
+
+Source describer_of(const GpuResult& one) {
+  return one.is_from_bmc ? Source::bmc : Source::host;
+}
+
+std::vector<RoundTrip> trusted_round_trips(const AnswerTiming& timing,
+                                           const ReaderChoices& reader) {
+  std::vector<RoundTrip> out = timing.round_trips;
+  std::erase_if(out, [&](const RoundTrip& one) {
+    return std::ranges::count(reader.beacons, one.beacon) == 0;
+  });
+  return out;
+}
+
+class AnswerLocator {
+ public:
+  explicit AnswerLocator(const ReaderChoices& reader)
+      : reader_(reader), locator_(reader.query, *reader.place_names) {}
+
+  std::shared_ptr<const locate::Location> location_of(const GpuResult& one) {
+    // An unsigned second answer for a serial may be about another GPU.
+    const bool is_own_host = !one.is_from_bmc && (!one.is_extra || one.proof);
+    if (!one.timing || !is_own_host || one.standing == GpuStatus::refused) return nullptr;
+    const auto [answer, is_new] = by_answer_.try_emplace(one.timing.get());
+    if (is_new) answer->second = choose(*one.timing);
+    return answer->second;
+  }
+
+ private:
+  /// If the trusted beacons decide nothing, the others can still show a difference.
+  std::shared_ptr<const locate::Location> choose(const AnswerTiming& timing) {
+    const std::vector<RoundTrip> trusted = trusted_round_trips(timing, reader_);
+    auto out = find(trusted.empty() ? timing.round_trips : trusted, !trusted.empty());
+    if (!out || trusted.empty() || out->verdict.verdict != geo::Verdict::undecided) return out;
+    auto by_all = find(timing.round_trips, false);
+    return by_all && basis_of(*by_all).is_adverse() ? by_all : out;
+  }
+
+  std::shared_ptr<const locate::Location> find(const std::vector<RoundTrip>& trips,
+                                               bool is_trusted) {
+    locate::Observation seen = observation_of(trips);
+    seen.is_trusted = is_trusted;
+    auto found = locator_.find(std::move(seen));
+    return found ? std::make_shared<const locate::Location>(*std::move(found)) : nullptr;
+  }
+
+  const ReaderChoices& reader_;
+  locate::Locator locator_;
+  std::map<const AnswerTiming*, std::shared_ptr<const locate::Location>> by_answer_;
+};
+
+void prove_dates(const ReaderChoices& reader, StocktakeResult& result) {
+  const auto is_timed = [&](const GpuResult& one) {
+    // An untrusted beacon beside a trusted one must not choose the date.
+    const auto is_first = [&](const RoundTrip& trip) { return trip.time - one.time < minutes(10); };
+    return one.timing && std::ranges::any_of(trusted_round_trips(*one.timing, reader), is_first);
+  };
+  const bool is_readers = std::ranges::all_of(result.challenges, [&](const ChallengeSummary& one) {
+    return !one.is_scheduled && std::ranges::count(reader.challenges, one.digest) > 0;
+  });
+  // The other answers date the absence of a GPU.
+  const bool has_date = is_readers || std::ranges::any_of(result.accelerators, is_timed);
+  for (GpuResult& one : result.accelerators)
+    one.is_date_proved = basis_of(one).shown() == 0 ? has_date : is_readers || is_timed(one);
+}
+
+}  // namespace
+
+void apply_reader_choices(const ReaderChoices& reader, StocktakeResult& result) {
+  prove_dates(reader, result);
+  if (!reader.place_names) return;
+  result.has_zone = reader.query.zone.has_value();
+  AnswerLocator locator(reader);
+  for (GpuResult& one : result.accelerators)
+    one.location = locator.location_of(one);
+}
+
+Basis basis_of(const GpuResult& one) {
+  const Basis reported = Basis::reported(describer_of(one), one.level, one.time);
+  const Basis differs = Basis::differs(describer_of(one), one.time);
+  // Only these two rest on what the device signed.
+  if (one.reason.code == errc::stocktake_device_twice ||
+      one.reason.code == errc::stocktake_other_model)
+    return Basis::contradicted(one.signer == Signer::erot ? Source::erot : Source::chip, one.time);
+  switch (one.standing) {
+    case GpuStatus::present: return one.proof ? *one.proof : reported;
+    case GpuStatus::vouched:
+    case GpuStatus::declared: return reported;
+    case GpuStatus::twice:
+    case GpuStatus::moved:
+    case GpuStatus::unexpected: return differs;
+    case GpuStatus::missing:
+    case GpuStatus::elsewhere:
+    case GpuStatus::refused: break;
+  }
+  const bool is_different =
+      one.reason.code == errc::stocktake_stated_model || one.reason.code == errc::stocktake_outside;
+  return is_different ? differs : Basis::not_shown();
+}
+
+Basis model_basis_of(const GpuResult& one) {
+  if (one.reason.code == errc::stocktake_other_model ||
+      one.reason.code == errc::stocktake_stated_model)
+    return basis_of(one);
+  if (one.standing == GpuStatus::missing || one.standing == GpuStatus::refused)
+    return Basis::not_shown();
+  const Level level = one.standing == GpuStatus::vouched ? one.level : Level::declared;
+  return Basis::reported(describer_of(one), level, one.time);
+}
+
+Basis firmware_basis_of(const GpuResult& one) {
+  if (!one.proof) return Basis::not_shown();
+  if (one.firmware.finding == evidence::Finding::held) return *one.proof;
+  return evidence::contradicts_references(one.firmware)
+             ? Basis::contradicted(Source::chip, one.time)
+             : Basis::not_shown();
+}
+
+Basis time_basis_of(const GpuResult& one) {
+  const Basis identity = basis_of(one);
+  if (identity.shown() == 0) return Basis::not_shown();
+  return one.is_date_proved ? identity
+                            : Basis::reported(Source::unknown_signer, Level::declared, one.time);
+}
+
+Basis site_basis_of(const GpuResult& one, const StocktakeResult& result) {
+  if (one.reason.code == errc::stocktake_outside) {
+    const bool is_trusted =
+        one.location && one.location->observation.is_trusted &&
+        one.location->observation.measurements.size() == one.timing->round_trips.size();
+    return is_trusted ? Basis::contradicted(Source::third_party, one.time)
+                      : Basis::differs(Source::unknown_signer, one.time);
+  }
+  const bool is_measured = one.timing && !one.is_from_bmc && basis_of(one).shown() > 0 &&
+                           !is_site_unchecked(one) &&
+                           std::ranges::all_of(result.challenges, &ChallengeSummary::checks_place);
+  return is_measured ? Basis::reported(Source::host, Level::host_signed, one.time)
+                     : Basis::not_shown();
+}
+
+Basis zone_basis_of(const GpuResult& one) {
+  return one.location ? basis_of(*one.location) : Basis::not_shown();
+}
+
+bool is_site_unchecked(const GpuResult& one) {
+  return !one.listed_hall.empty() && basis_of(one).shown() > 0 &&
+         normal_site(one.listed_hall) != normal_site(one.hall);
+}
+
+UnixMillis start_of(const StocktakeResult& result) {
+  return std::ranges::min_element(result.challenges, {}, &ChallengeSummary::from)->from;
+}
+
+std::vector<std::string> gpu_names_of(const StocktakeResult& result) {
+  std::vector<std::string> out;
+  std::map<std::string_view, std::size_t> lacking;
+  for (const GpuResult& one : result.accelerators) {
+    out.push_back(one.serial.empty() ? one.uuid : one.serial);
+    if (out.back().empty()) out.back() = fmt::format("{}#{}", one.chassis, ++lacking[one.chassis]);
+  }
+  return out;
+}
+
+void add_to_history(const StocktakeResult& result, const std::string& file,
+                    evidence::DeviceHistory& history) {
+  using enum evidence::DeviceClaim;
+  const std::vector<std::string> names = gpu_names_of(result);
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const GpuResult& one = result.accelerators[i];
+    const Basis basis = basis_of(one);
+    const UnixMillis time = basis.time().value == 0 ? start_of(result) : basis.time();
+    if (one.location) {
+      const locate::Observation& seen = one.location->observation;
+      history.add(names[i],
+                  {place, file, zone_basis_of(one), seen.as_of, seen.is_trusted, one.device});
+    }
+    if (one.is_extra) continue;
+    // An earlier location no longer holds for a GPU that is absent, or whose host avoided the
+    // beacons.
+    if (!one.location && basis.shown() == 0)
+      history.add(names[i], {place, file, Basis::not_shown(), time, one.is_date_proved});
+    const Digest key = one.standing == GpuStatus::twice ? Digest{} : one.device;
+    history.add(names[i], {identity, file, basis, time, one.is_date_proved, key,
+                           static_cast<unsigned>(one.signer)});
+    if (one.firmware.finding == evidence::Finding::not_judged) continue;
+    history.add(names[i],
+                {firmware, file, firmware_basis_of(one), one.time, one.is_date_proved, one.device});
+  }
+}
+
+}  // namespace daymark::stocktake

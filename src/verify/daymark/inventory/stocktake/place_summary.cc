@@ -1,0 +1,120 @@
+#include <algorithm>
+#include <cmath>
+#include <map>
+#include <tuple>
+
+#include "daymark/inventory/stocktake/answer_timing.h"
+#include "daymark/inventory/stocktake/phrases_internal.h"
+#include "daymark/inventory/stocktake/place_summary_internal.h"
+#include "daymark/inventory/stocktake/totals.h"
+
+namespace daymark::stocktake::internal {
+
+namespace {
+
+/// The JSON and the CSV file have the region of every GPU.
+constexpr std::size_t regions_named_max = 4;
+
+/// GPUs with the same verdict in circles around one city, so the widest circle contains them all.
+struct RegionGroup {
+  const GpuResult* widest = nullptr;
+  std::size_t count = 0;
+};
+
+double circle_km(const GpuResult& one) {
+  return one.location->circle ? one.location->circle->radius_km : 0;
+}
+
+/// Groups that speak against the reader's zone come first, and then the largest.
+std::vector<RegionGroup> region_groups_of(const StocktakeResult& result) {
+  using Key = std::tuple<std::string, geo::Verdict, std::vector<geo::Verdict>,
+                         std::vector<locate::EvidenceDoubt>>;
+  std::map<Key, RegionGroup> groups;
+  for (const GpuResult& one : result.accelerators) {
+    if (!is_row(one) || !one.location) continue;
+    const locate::Location& found = *one.location;
+    if (!found.circle && !result.has_zone) continue;
+    const std::string centre = found.circle ? to_text(found.circle->city.place) : "";
+    RegionGroup& group =
+        groups[result.has_zone ? Key{centre, found.verdict.verdict, found.claims, found.doubts}
+                               : Key{centre, {}, {}, {}}];
+    if (group.count++ == 0 || circle_km(one) > circle_km(*group.widest)) group.widest = &one;
+  }
+  std::vector<RegionGroup> out;
+  out.reserve(groups.size());
+  for (const auto& [key, group] : groups)
+    out.push_back(group);
+  std::ranges::stable_sort(out, std::ranges::greater(), [](const RegionGroup& group) {
+    return std::pair(zone_basis_of(*group.widest).is_adverse(), group.count);
+  });
+  return out;
+}
+
+std::string region_sentences(const StocktakeResult& result, Language language) {
+  std::string out;
+  std::size_t located = 0;
+  std::size_t others = 0;
+  for (std::size_t named = 0; const RegionGroup& group : region_groups_of(result)) {
+    located += group.count;
+    if (++named > regions_named_max) {
+      others += group.count;
+    } else {
+      out +=
+          phrase::region_text.format(language, group.count, region_words(*group.widest, language));
+    }
+  }
+  if (others > 0) out += phrase::other_regions_text.format(language, others);
+  if (result.has_zone && located < result.expected)
+    out += phrase::zone_not_shown_text.format(language, result.expected - located);
+  return out;
+}
+
+std::string site_sentences(const StocktakeResult& result, Language language) {
+  if (!std::ranges::all_of(result.challenges, &ChallengeSummary::checks_place))
+    return phrase::unlocated_text.format(language);
+  evidence::Basis all;
+  double km = 0;
+  for (const GpuResult& one : result.accelerators) {
+    if (!is_row(one)) continue;
+    const evidence::Basis site = site_basis_of(one, result);
+    if (site.shown() > 0) km = std::max(km, one.timing->site_km);
+    all += site;
+  }
+  std::string out;
+  if (const std::size_t count = all.count(evidence::Strength::contradicted); count > 0)
+    out += phrase::site_contradicted_text.format(language, count);
+  if (all.differing() > 0) out += phrase::site_differs_text.format(language, all.differing());
+  if (all.shown() > 0)
+    out += phrase::place_reported_text.format(language, all.shown(), std::ceil(km));
+  if (!out.empty()) return out;
+  const bool has_bmcs = std::ranges::any_of(result.accelerators, &GpuResult::is_from_bmc);
+  return (has_bmcs ? phrase::collector_text : phrase::place_not_shown_text).format(language);
+}
+
+}  // namespace
+
+std::string region_words(const GpuResult& one, Language language) {
+  if (!one.location) return {};
+  // The age and the beacons matter only if the reader asked for a verdict about a zone.
+  return in_language(one.location->has_zone ? one.location->sentence : one.location->finding,
+                     language);
+}
+
+std::string place_and_date_summary(const StocktakeResult& result, Language language) {
+  const std::vector<ChallengeSummary>& all = result.challenges;
+  const bool has_beacons =
+      !all.empty() && std::ranges::count(all, 0U, &ChallengeSummary::beacons) == 0;
+  const std::string out =
+      (has_beacons ? site_sentences(result, language) : phrase::untimed_text.format(language)) +
+      region_sentences(result, language);
+  const auto is_shown = [](const GpuResult& one) { return basis_of(one).shown() > 0; };
+  const auto is_undated = [&](const GpuResult& one) {
+    return is_shown(one) && !one.is_date_proved;
+  };
+  if (std::ranges::none_of(result.accelerators, is_shown)) return out;
+  if (std::ranges::none_of(result.accelerators, is_undated))
+    return out + phrase::date_proved_text.format(language);
+  return has_beacons ? out + phrase::date_reported_text.format(language) : out;
+}
+
+}  // namespace daymark::stocktake::internal

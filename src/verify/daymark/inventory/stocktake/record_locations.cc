@@ -1,0 +1,74 @@
+#include "daymark/inventory/stocktake/record_locations.h"
+
+#include <map>
+#include <utility>
+
+#include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/input_files.h"
+#include "daymark/inventory/stocktake/phrases_internal.h"
+
+namespace daymark::stocktake {
+
+namespace {
+
+using evidence::DeviceClaim;
+
+/// One GPU in one record.
+struct Sighting {
+  const std::string* file = nullptr;
+  std::shared_ptr<const locate::Location> location;
+  bool is_from_bmc = false;
+};
+
+const locate::Location* deciding_location(const std::string& name, std::span<const Sighting> all,
+                                          const evidence::DeviceHistory& history) {
+  const auto rank = [](const locate::Location& one) {
+    const evidence::Basis basis = basis_of(one);
+    return std::tuple(basis.is_adverse(), basis.shown(), one.observation.as_of);
+  };
+  const locate::Location* out = nullptr;
+  for (const Sighting& one : all) {
+    if (history.is_relabelled(name, *one.file) && one.location &&
+        !basis_of(*one.location).is_adverse())
+      continue;
+    if (!one.location || history.is_superseded(name, DeviceClaim::place, *one.file)) continue;
+    if (out == nullptr || rank(*one.location) > rank(*out)) out = one.location.get();
+  }
+  return out;
+}
+
+}  // namespace
+
+Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions options,
+                                                         UnixMillis now) {
+  const std::vector<std::string> files = std::exchange(options.files, {});
+  evidence::DeviceHistory history(now + minutes(5));
+  std::map<std::string, std::vector<Sighting>> sightings;
+  for (const std::string& file : files) {
+    if (!is_stocktake_record(file)) return refuse(errc::stocktake_record, file);
+    options.files = {file};
+    DAYMARK_TRY(const StocktakeResult result, compare_files(options, now));
+    add_to_history(result, file, history);
+    const std::vector<std::string> names = gpu_names_of(result);
+    for (std::size_t i = 0; i < names.size(); ++i) {
+      const GpuResult& one = result.accelerators[i];
+      sightings[names[i]].push_back({&file, one.location, one.is_from_bmc});
+    }
+  }
+  DAYMARK_TRY(const locate::Location unknown,
+              locate::find_location({}, options.reader.query, *options.reader.place_names));
+  std::vector<locate::Location> out;
+  for (const auto& [name, all] : sightings) {
+    const locate::Location* const found = deciding_location(name, all, history);
+    locate::Location& one = out.emplace_back(found == nullptr ? unknown : *found);
+    one.observation.target = one.verdict.target = name;
+    if (found == nullptr) {
+      const bool has_bmc = std::ranges::any_of(all, &Sighting::is_from_bmc);
+      one.sentence = has_bmc ? phrase::unknown_for_bmc : phrase::unknown_in_records;
+    }
+    if (!options.simulation_root.empty()) one.sentence = phrase::simulated.format_all(one.sentence);
+  }
+  return out;
+}
+
+}  // namespace daymark::stocktake
