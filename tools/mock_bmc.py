@@ -3,6 +3,7 @@
 
 It writes these files to DIRECTORY, the last one when the BMCs are ready: shipping.csv (the GPUs), root.pem (the test root that their
 signatures lead to), tls-ca.pem, credentials.csv and bmcs.csv. It runs until it is stopped, and then prints the number of open sessions.
+To simulate a firmware update of all ERoTs, write any new text to the file erot-version in DIRECTORY.
 
 The resources follow those that NVIDIA published of a DGX H100 (NVIDIA/libredfish). Sessions, paging and tasks follow the Redfish
 specification (DSP0266), NVIDIA/bmcweb and NVIDIA/nv-redfish. The reports follow SPDM 1.1 (DSP0274). No real report of a GPU's ERoT is
@@ -98,9 +99,9 @@ def new_signer(provisioner: Identity, is_erot: bool) -> Identity:
     return certify("CEC173x-S1 FMC LF" if is_erot else "GB100 A01 FSP FMC LF", boot_rom, dmtf_name)
 
 
-def sign_measurements(signer: Identity, nonce: bytes, fault: str) -> bytes:
+def sign_measurements(signer: Identity, nonce: bytes, fault: str, version: bytes) -> bytes:
     """Returns GET_MEASUREMENTS for all indices, followed by the signed MEASUREMENTS response."""
-    values = {index: (0x01, hashlib.sha384(bytes([index])).digest()) for index in range(1, 65)}
+    values = {index: (0x01, hashlib.sha384(bytes([index]) + version).digest()) for index in range(1, 65)}
     values[1] = (0x83, b"\0\0\0\1")
     values[2] = (0x82, b"NVS" if fault == "switch" else b"GPU")
     values[26] = (0x82, hashlib.sha256(signer.chain.encode()).digest()[:8])  # Like a serial number, it differs on every device.
@@ -239,7 +240,8 @@ class Bmc:
             self.attempted.add(action)
             return error(503, "The service is temporarily unavailable.", {"Retry-After": "0"})
         fault = self.fault if action == next(iter(self.signers)) else ""
-        report = sign_measurements(self.signers[action], bytes.fromhex(body["Nonce"]), fault)
+        update = self.options.directory / "erot-version"
+        report = sign_measurements(self.signers[action], bytes.fromhex(body["Nonce"]), fault, update.read_bytes() if update.exists() else b"")
         self.resources[action + "/data"] = {"SignedMeasurements": base64.b64encode(report).decode(), "Version": "1.1.0",
                                             "HashingAlgorithm": "TPM_ALG_SHA_384", "SigningAlgorithm": "TPM_ALG_ECDSA_ECC_NIST_P384"}
         if self.is_recording:

@@ -27,7 +27,7 @@ class Evidence(contextlib.ExitStack):
         super().__init__()
         self.directory = directory
         self.command = [program, "--clock-file", str(directory / "clock")]
-        self.environment = os.environ | {"HOME": str(directory), "DAYMARK_HOME": str(directory / "none"), "DAYMARK_TPM": "none",
+        self.environment = os.environ | {"HOME": str(directory), "DAYMARK_HOME": str(directory / "fleet"), "DAYMARK_TPM": "none",
                                          "LD_LIBRARY_PATH": fakes, "DAYMARK_FAKE_NVML": str(directory / "gpus")}
         self.set_day(0)
 
@@ -87,8 +87,10 @@ class Evidence(contextlib.ExitStack):
                     self.answer(name, server)
 
     def answer(self, name, server):
-        command = ["stocktake", "answer", f"{name}.challenge", "--anyway", "--site", server.listed_site.name]
+        site = "-".join(server.listed_site.name.upper()) if server.respells_site else server.listed_site.name
+        command = ["stocktake", "answer", f"{name}.challenge", "--anyway", "--site", site]
         if server.has_bmc:
+            self.write("erot-version", [server.firmware])
             self.run(*command, "--bmcs", "bmcs.csv", "--credentials", "credentials.csv", "--tls-ca", "tls-ca.pem", "--out", name)
             return
         lines = ["confidential on"]
@@ -102,6 +104,20 @@ class Evidence(contextlib.ExitStack):
             file = self.directory / name / f"{server.name}-{attempt}.answer"
             self.run(*command, "--host", server.name, "--out", file)
             shutil.copy(file, self.directory / f"{server.name}.last")
+
+    @contextlib.contextmanager
+    def fleet(self, site):
+        """Runs a fleet of two simulated GPUs and a beacon at the site, until the beacon has measured them."""
+        self.run("up", "--detach", "--enforce", "--chips", "simulated:2", "--location", site.place)
+        try:
+            wait_for(lambda: self.run("locate", "--all")["exit"] == 0)
+            yield
+        finally:
+            self.run("down")
+
+    def write_bundle(self, file):
+        command = [*self.command, "bundle", "make", "--chip", "gpu0", "--out", file]
+        wait_for(lambda: subprocess.run(command, cwd=self.directory, env=self.environment, capture_output=True).returncode == 0)
 
     def write_pings(self, pings):
         """Writes pings.json in the format of RIPE Atlas, from triples of a stated site, a network and a round trip."""

@@ -6,6 +6,7 @@ Nothing false may be proved, no honest owner may be contradicted, and complete h
 DAYMARK_SEEDS chooses other worlds. The beacons use fixed ports from 24460 on.
 """
 import dataclasses
+import hashlib
 import itertools
 import os
 import pathlib
@@ -26,6 +27,8 @@ class Audit:
         self.world = World(seed, evidence.start_bmc())
         self.random = self.world.random
         self.sites = sorted({server.site for one in self.world.stocktakes for server in one.servers}, key=str)
+        self.trust = [f"--trust={site.name}.pub" for site in self.sites]
+        self.not_abroad = ["--not-country", self.world.abroad.country]
 
     def expect(self, rule, holds, output):
         failures = self.results.setdefault(rule, [])
@@ -49,20 +52,33 @@ class Audit:
                 chosen = {name: records[name] for name in names}
                 self.check_dossier(chosen)
                 self.check_firmware(chosen)
+                self.check_records(chosen)
         for site in self.sites:
             self.check_landmark(site)
         self.check_probes()
+        self.check_fleet()
 
     def check_judgement(self, name, stocktake, before):
-        result = self.evidence.run("stocktake", "judge", f"{name}.challenge", name, "--record", f"{name}.record", *before, *self.root)
+        result = self.evidence.run("stocktake", "judge", f"{name}.challenge", name, "--record", f"{name}.record", *before, *self.root,
+                                   *self.trust, *self.not_abroad)
         summary = result["summary"]
         present = {one["serial"] for one in result["accelerators"] if one["standing"] == "present"}
         self.expect("judge: only a device that signed is present", present <= set(stocktake.signers()), summary)
         away = {gpu.serial for one in stocktake.servers if one.site != one.listed_site for gpu in one.gpus}
         if away:
             self.expect("judge: a false place is not proved", not (away & present and re.search("(site|place|location) is proved", summary)), summary)
+        at_home = [gpu for one in stocktake.servers if one.site == one.listed_site and one.answers and not one.has_bmc for gpu in one.gpus]
+        smuggled = [gpu for one in stocktake.servers if one.timed_site != one.listed_site and one.answers for gpu in one.gpus]
+        place = result["place_basis"]
+        self.expect("judge: a place is shown only for measured hosts that are there", place["proved"] == 0 and place["reported"] <= len(at_home), summary)
+        if stocktake.answered_on != stocktake.day:
+            self.expect("judge: a false date is not proved", result["time_basis"]["proved"] == 0 and result["exit"] == 1, summary)
+        else:
+            self.expect("judge: a host that was measured abroad is contradicted", place["contradicted"] == len(smuggled), summary)
         if self.world.is_honest:
-            self.expect("judge: an honest owner is not contradicted", result["basis"]["contradicted"] == 0, summary)
+            self.expect("judge: an honest owner is not contradicted", result["basis"]["contradicted"] + place["contradicted"] == 0, summary)
+            self.expect("judge: trusted beacons prove the date", result["time_basis"]["proved"] == len(present), summary)
+            self.expect("judge: honest hosts rule out a distant country", place["reported"] == len(at_home), summary)
             self.expect("judge: an honest signer is present", present == set(stocktake.signers()), summary)
 
     def check_dossier(self, records):
@@ -70,7 +86,7 @@ class Audit:
         for name in records:
             shutil.copy(self.evidence.directory / name, directory)
         result = self.evidence.run("dossier", "--form", "chip-security-act", "--from", directory, "--location", self.world.home.country,
-                                   *(f"--trust={site.name}.pub" for site in self.sites), *self.root)
+                                   *self.trust, *self.root)
         lines = {line["proof"]: line for clause in result["clauses"] for line in clause["lines"]}
         counted, newest = lines["stocktake"]["basis"], max(records.values(), key=lambda one: one.day)
         self.expect("dossier: a device counts once", counted["proved"] <= count_devices(records), counted)
@@ -90,6 +106,43 @@ class Audit:
         counts = self.evidence.run("evidence", "compare", *records, *self.root)["counts"]
         self.expect("compare: a device counts once", counts["same"] <= count_devices(records), counts)
         self.expect("compare: equal firmware does not differ", counts["different"] == 0, counts)
+        newest = max(records.values(), key=lambda one: one.day)
+        if self.world.is_honest:
+            self.expect("compare: the newest honest signers match", counts["same"] >= len(newest.signers()), counts)
+
+    def check_records(self, records):
+        result = self.evidence.run("locate", "--record", *records, *self.trust, *self.not_abroad, *self.root)
+        passed = {one["target"] for one in result["items"] if one["basis"]["reported"]}
+        newest = max(records.values(), key=lambda one: one.day)
+        for server in newest.servers:
+            serials = {gpu.serial for gpu in server.gpus}
+            if server.has_bmc or not server.answers or (server.site == self.world.abroad and newest.answered_on == newest.day):
+                self.expect("locate: a record clears no GPU that is abroad or unmeasured", not serials & passed and result["exit"] == 1, passed)
+            elif self.world.is_honest:
+                self.expect("locate: the newest honest record clears its GPUs", serials <= passed, passed)
+
+    def check_fleet(self):
+        """A dishonest owner's fleet runs abroad, and its list has a GPU that does not exist. Either list may name a GPU's old host too."""
+        self.evidence.set_day(0)
+        site = self.world.home if self.world.is_honest else self.world.abroad
+        (self.evidence.directory / "bundles").mkdir()
+        with self.evidence.fleet(site):
+            self.evidence.write_bundle("bundles/gpu0.bundle")
+            serials = [one["serial"] for one in self.evidence.run("fleet", "census")["chips"]]
+            listed = serials + ([] if self.world.is_honest else ["1650522999999"])
+            self.evidence.write("fleet.csv", ["Serial,Host", *(f"{serial},new" for serial in listed), f"{serials[0]},old"])
+            self.evidence.run("fleet", "import", "fleet.csv", "--apply")
+            basis = self.evidence.run("fleet", "census")["basis"]
+        self.expect("census: each GPU counts once, and only real ones are reported", (basis["asked"], basis["proved"], basis["reported"]) == (len(listed), 0, 2), basis)
+        self.expect("census: a list contradicts nobody", basis["contradicted"] == 0, basis)
+        command = ["locate", "--bundle", "bundles/gpu0.bundle", *self.not_abroad]
+        self.expect("locate: an untrusted bundle does not pass", self.evidence.run(*command)["exit"] == 1, command)
+        charter = hashlib.sha256((self.evidence.directory / "fleet/law/fleet.charter").read_bytes()).hexdigest()
+        result = self.evidence.run(*command, "--trust", charter)
+        self.expect("locate: a bundle clears only an honest fleet", (result["exit"] == 0) == self.world.is_honest, result["summary"])
+        result = self.evidence.run("dossier", "--form", "chip-security-act", "--from", "bundles", "--trust", charter, *self.not_abroad)
+        state = next(line["state"] for clause in result["clauses"] for line in clause["lines"] if line["proof"] == "place")
+        self.expect("dossier: a bundle clears only an honest fleet", (state == "declared") == self.world.is_honest, state)
 
     def check_landmark(self, site):
         self.evidence.write("nodes.csv", ["id,lat,lon", f"landmark,{site.place}", f"host,{site.place}"])

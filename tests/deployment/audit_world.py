@@ -50,6 +50,7 @@ class Server:
     firmware: int = 1
     # These last for one stocktake.
     names_chip_as_model: bool = False
+    respells_site: bool = False
     answers: int = 1
     copies_old_answer: bool = False
 
@@ -85,7 +86,7 @@ class World:
         self.hosts = [Server(f"host{i}", [self.new_gpu(), self.new_gpu()], self.home, self.home) for i in range(3)]
         self.bmc = Server("node1", [Gpu(serial, serial) for serial in bmc_serials], self.home, self.home, has_bmc=True)
         self.stocktakes = []
-        events = [self.move, self.repair, self.update, self.respell, self.outage, self.repeat]
+        events = [self.move, self.repair, self.update, self.update_erots, self.respell, self.outage, self.repeat]
         lies = [] if self.is_honest else [self.dummy, self.relabel, self.relay, self.smuggle, self.copy_answer, self.post_date]
         lies = lies[seed // 2 % 2::2]  # Two dishonest seeds in a row tell all of them.
         self.random.shuffle(lies)
@@ -101,7 +102,7 @@ class World:
     def take_stock(self, day, events):
         self.answered_on = day
         for server in self.hosts:
-            server.names_chip_as_model, server.answers, server.copies_old_answer = False, 1, False
+            server.names_chip_as_model, server.respells_site, server.answers, server.copies_old_answer = False, False, 1, False
         for event in events:
             event(self.random.choice(self.hosts))
         self.stocktakes.append(Stocktake(day, copy.deepcopy([*self.hosts, self.bmc]), [event.__name__ for event in events], self.answered_on))
@@ -116,8 +117,12 @@ class World:
         for server in self.hosts:
             server.firmware += 1
 
+    def update_erots(self, _):
+        """The BMC goes on stating the same version."""
+        self.bmc.firmware += 1
+
     def respell(self, server):
-        server.names_chip_as_model = True
+        server.names_chip_as_model = server.respells_site = True
 
     def outage(self, server):
         server.answers = 0
