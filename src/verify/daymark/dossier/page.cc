@@ -44,13 +44,13 @@ std::string trust_html(const Trust& trust) {
 
 std::string facts_html(const Dossier& dossier) {
   std::string out = "<dl>" + sources_html(dossier.form);
-  if (!dossier.place.empty()) {
-    out += fmt::format("<dt>{}</dt><dd>{}</dd>", translated_html(phrase::location_label),
-                       escape(dossier.place));
-  }
-  for (const auto& [option, given] : dossier.files.by_option()) {
-    out += fmt::format("<dt><code>{}</code></dt><dd><code>{} SHA-256 {}</code></dd>", option,
-                       escape(given.file), to_hex(crypto::sha256(given.content)));
+  for (const auto& [label, given] :
+       {std::pair(phrase::simulation_root_label, &dossier.files.simulation_root),
+        std::pair(phrase::ascend_root_label, &dossier.files.ascend_root),
+        std::pair(phrase::allow_label, &dossier.files.allow)}) {
+    if (!*given) continue;
+    out += fmt::format("<dt>{}</dt><dd><code>{} SHA-256 {}</code></dd>", translated_html(label),
+                       escape((*given)->file), to_hex(crypto::sha256((*given)->content)));
   }
   return out + trust_html(dossier.trust) + "</dl>\n";
 }

@@ -19,7 +19,7 @@ using report::escape;
 using report::translated_html;
 
 /// Annex A lists all serials.
-constexpr std::size_t cover_serials_max = 8;
+constexpr std::size_t cover_serials_max = 4;
 
 Translated subject_in_words(const Dossier& dossier) {
   const std::size_t count = dossier.serials.size();
@@ -36,11 +36,17 @@ std::string parties_html(const Dossier& dossier) {
     return fmt::format("<dt>{}</dt><dd{}>{}</dd>", translated_html(label),
                        value.empty() ? " class=\"blank\"" : "", value);
   };
-  const Translated time = phrase::age_form.format_all(evidence::minute_in_words(dossier.as_of),
-                                                      to_words(dossier.max_age));
+  const std::int64_t days = dossier.max_age.value / hours(24).value;
+  const Translated age = days > 1 && dossier.max_age == hours(24 * days)
+                             ? phrase::days_form.format_all(days)
+                             : in_every_language(to_words(dossier.max_age));
+  const Translated time =
+      phrase::age_form.format_all(evidence::minute_in_words(dossier.as_of), age);
+  const std::string place =
+      dossier.place.empty() ? "" : row(phrase::location_label, escape(dossier.place));
   return "<dl>" + row(phrase::submitter_label, escape(dossier.submitter)) +
          row(phrase::recipient_label, escape(dossier.recipient)) +
-         row(phrase::subject_label, translated_html(subject_in_words(dossier))) +
+         row(phrase::subject_label, translated_html(subject_in_words(dossier))) + place +
          row(phrase::as_of_label, translated_html(time)) + "</dl>\n";
 }
 
@@ -96,10 +102,10 @@ std::string vulnerabilities_html(const Dossier& dossier) {
         heading(phrase::vulnerabilities_title), translated_html(phrase::installed_column),
         translated_html(phrase::fixed_column), rows);
   }
-  const auto asks = [](const Clause& clause) {
-    return std::ranges::find(clause.proof, Proof::host) != clause.proof.end();
+  const auto is_asked = [](const Line* line) {
+    return line->proof == Proof::host && line->state != State::not_applicable;
   };
-  if (std::ranges::none_of(dossier.form.clauses, asks)) return {};
+  if (std::ranges::none_of(distinct_checks(dossier), is_asked)) return {};
   const bool has_audit = std::ranges::any_of(dossier.exhibits, [](const Exhibit& exhibit) {
     return exhibit.kind == FileKind::host_audit && counts(exhibit);
   });

@@ -50,7 +50,7 @@ std::string circumstances_html(const Finding& finding) {
   std::string out;
   const auto add = [&](const std::string& part) { out += (out.empty() ? "" : " · ") + part; };
   if (!is_written(finding) && !finding.words[0].empty()) add(translated_html(finding.words));
-  if (!finding.by.empty()) add(translated_html(phrase::reported_by) + ": " + escape(finding.by));
+  if (!finding.by.empty()) add(translated_html(phrase::reported_by.format_all(finding.by)));
   if (!is_written(finding) && finding.as_of.value != 0)
     add(translated_html(phrase::as_of) + " " + evidence::minute_in_words(finding.as_of));
   return out.empty() ? out : "<p class=\"soft wrap\">" + out + "</p>";
