@@ -132,6 +132,8 @@ TEST_F(DossierReply, AnExplanationCoversOnlyTheDifferenceThatItNames) {
                   .contains("Explanation (Compliance office, " + answers_.date +
                             "): It is &lt;the&gt; same city."));
 
+  take_stock({"A1"}, "Shenzhen");
+  EXPECT_EQ(line_in(made(), Proof::stocktake).state, State::differs);
   take_stock({"A1", "A2"}, "新加坡");
   EXPECT_EQ(line_in(made(), Proof::stocktake).state, State::differs);
   EXPECT_EQ(adverse_files(made()), 1);

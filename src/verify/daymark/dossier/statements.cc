@@ -1,6 +1,8 @@
 #include <algorithm>
+#include <set>
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
@@ -24,17 +26,29 @@ constexpr std::array silent_reasons{errc::dossier_other_chips, errc::dossier_no_
                                     errc::dossier_unbound,     errc::dossier_rehearsal,
                                     errc::measurements_alone};
 
+/// The findings of a challenge also depend on answers, which are files of their own.
+std::string hashes_behind(const Exhibit& exhibit, const std::vector<Exhibit>& exhibits) {
+  std::set<std::string> out{to_hex(exhibit.sha256)};
+  if (exhibit.kind == FileKind::stocktake_challenge) {
+    for (const Exhibit& one : exhibits)
+      if (one.kind == FileKind::stocktake_answer) out.insert(to_hex(one.sha256));
+  }
+  return fmt::to_string(fmt::join(out, " "));
+}
+
 /// The ID depends on everything that makes the difference, so that an explanation cannot carry over
 /// to another file, another cause or more GPUs.
-std::optional<Difference> difference_in(const Exhibit& exhibit, const Finding& finding) {
+std::optional<Difference> difference_in(const Exhibit& exhibit, const Finding& finding,
+                                        const std::vector<Exhibit>& exhibits) {
   Difference out;
   for (const Support& one : finding.supports)
     if (one.basis->differing() > 0) out.serials.push_back(one.serial);
   if (out.serials.empty()) return std::nullopt;
   std::ranges::sort(out.serials);
   out.serials.erase(std::ranges::unique(out.serials).begin(), out.serials.end());
-  std::string named = fmt::format("{} {} {}", kind_of(finding.proof).name,
-                                  static_cast<unsigned>(finding.reason), to_hex(exhibit.sha256));
+  std::string named =
+      fmt::format("{} {} {}", kind_of(finding.proof).name, static_cast<unsigned>(finding.reason),
+                  hashes_behind(exhibit, exhibits));
   for (const std::string& serial : out.serials)
     named += "\n" + serial;
   out.id = to_hex(crypto::sha256(bytes_of(named))).substr(0, difference_id_size);
@@ -45,7 +59,7 @@ std::vector<Difference> differences_in(const std::vector<Exhibit>& exhibits) {
   std::vector<Difference> out;
   for (std::size_t i = 0; i < exhibits.size(); ++i) {
     for (std::size_t j = 0; j < exhibits[i].findings.size(); ++j) {
-      std::optional<Difference> one = difference_in(exhibits[i], exhibits[i].findings[j]);
+      std::optional<Difference> one = difference_in(exhibits[i], exhibits[i].findings[j], exhibits);
       if (!one) continue;
       one->exhibit = i;
       one->finding = j;
