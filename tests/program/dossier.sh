@@ -129,6 +129,9 @@ in_page "$work/moved.html" 'Jurong is in Singapore.'
 cp fuzz/seeds/charter/world "$work/moved/charter"
 json 1 "$(state record custody missing) and .not_applicable[0].refuted_by == \"charter\"" "${moved[@]}"
 refused dossier_todo_sent "${moved[@]}" --out "$work/moved.html" --todo "$work/moved.files/todo.html"
+refused locate_zone_empty "${moved[@]}" --location MY --not-country MY
+refused locate_zone_empty "${moved[@]}" --location 3.5,102,20 --not-country MY
+json 1 '.place == "1.35,103.82,50; not in MY"' "${moved[@]}" --location 1.35,103.82,50 --not-country MY
 
 # A forged report among good ones.
 mkdir "$work/proof/forged"

@@ -19,7 +19,7 @@ using report::escape;
 using report::translated_html;
 
 /// Annex A lists all serials.
-constexpr std::size_t cover_serials_max = 4;
+constexpr std::size_t cover_serials_max = 3;
 
 Translated subject_in_words(const Dossier& dossier) {
   const std::size_t count = dossier.serials.size();

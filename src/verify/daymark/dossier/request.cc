@@ -13,6 +13,7 @@
 #include "daymark/dossier/manifest.h"
 #include "daymark/dossier/page.h"
 #include "daymark/dossier/summary.h"
+#include "daymark/locate/errors.h"
 #include "daymark/report/page.h"
 
 namespace daymark::dossier {
@@ -32,6 +33,24 @@ Folder with_trusted_keys(const Folder& folder, const Trust& trust) {
   std::ranges::sort(out.files);
   out.files.erase(std::ranges::unique(out.files).begin(), out.files.end());
   return out;
+}
+
+/// True if the cell certainly has no place of the zone.
+bool excludes(const geo::Zone& zone, const geo::Cell& cell) {
+  constexpr double reach_min_m = 100;
+  if (zone.relation(cell) == geo::Relation::outside) return true;
+  if (cell.reach_m < reach_min_m || zone.centre_relation(cell) != geo::Relation::outside)
+    return false;
+  return std::ranges::all_of(parts_of(cell),
+                             [&](const geo::Cell& part) { return excludes(zone, part); });
+}
+
+/// Every measurement would contradict a circle that lies inside an excluded country.
+Outcome<void> check_not_empty(const DeclaredPlace& place) {
+  const auto is_excluded = [&](const geo::Cell& cell) { return excludes(place.zone, cell); };
+  if (place.zone.is_intersection() && std::ranges::all_of(geo::face_cells(), is_excluded))
+    return refuse(errc::locate_zone_empty, "--not-country");
+  return {};
 }
 
 /// Passes files on to a sink, and collects their checksums.
@@ -88,6 +107,7 @@ Outcome<Dossier> make_dossier(const Request& request, const Folder& folder,
   }
   if (!request.location.empty()) {
     DAYMARK_TRY(options.place, data.parse_location(request.location));
+    DAYMARK_CHECK(check_not_empty(*options.place));
   }
   DAYMARK_TRY(Dossier out,
               make_dossier(std::move(form), with_trusted_keys(folder, request.trust), options));

@@ -47,8 +47,8 @@ struct ShippedData {
 /// Errors: those of `data.built_in_form` and parse_form().
 [[nodiscard]] Outcome<Form> form_of(const Request& request, const ShippedData& data);
 
-/// The order of the files in `folder` does not matter. Errors: errc::duration_malformed, and those
-/// of form_of(), `data.parse_location` and examine().
+/// The order of the files in `folder` does not matter. Errors: errc::duration_malformed,
+/// errc::locate_zone_empty, and those of form_of(), `data.parse_location` and examine().
 [[nodiscard]] Outcome<Dossier> make_dossier(const Request& request, const Folder& folder,
                                             const ShippedData& data);
 
