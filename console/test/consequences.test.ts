@@ -55,7 +55,7 @@ step('the inbox and its dialog show what the command line shows', async ({ page,
   const { items } = fleet.run('inbox') as { items: [{ id: string }] };
   const shown = JSON.stringify(fleet.run('inbox', 'show', items[0].id));
   const [change = '', ...others] = await changesOn(page);
-  assert.match(change, /a suspension stops \S+gpu\d, \S+gpu\d\. This lasts until/);
+  assert.match(change, /a suspension begins for \S+gpu\d, \S+gpu\d\. This lasts until/);
   assert.ok(withoutTimes(shown).includes(`"text":"${withoutTimes(change)}"`), shown);
   assert.deepEqual(others, []);
   await sees(page, 'The authority computed this forecast from its records. This page has not');
@@ -73,7 +73,7 @@ step('a draft cannot be signed until its forecast has arrived', async ({ page })
   assert.ok(await button.isDisabled());
   await route.continue();
   await page.unrouteAll();
-  assert.match((await changesOn(page)).join(), /a suspension stops \S+gpu1\./);
+  assert.match((await changesOn(page)).join(), /a suspension begins for \S+gpu1\./);
   assert.ok(await button.isEnabled());
 });
 
@@ -99,7 +99,7 @@ step('a missing or partial forecast is reported, and signing stays possible', as
     await page.unrouteAll();
   }
   await press(page, 'Ask again');
-  await sees(page, /a suspension stops \S+gpu1\./);
+  await sees(page, /a suspension begins for \S+gpu1\./);
 });
 
 step('an auditor is told that it may not ask', async ({ fleet, open }) => {

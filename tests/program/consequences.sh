@@ -34,7 +34,7 @@ sign_gpu2=(daymark --clock-file "$work/clock" order sign "$work/gpu2.order" --ke
 cp "$work/gpu2.order" "$work/unsigned.order"
 answering n "${sign_gpu2[@]}"
 check "a no cancels" test $? = 2
-check "the consequences were shown first" grep -zq 'a suspension stops node1/gpu2.*Sign? \[y/N\]' "$work/terminal"
+check "the consequences were shown first" grep -zq 'a suspension begins for node1/gpu2.*Sign? \[y/N\]' "$work/terminal"
 check "nothing was signed" cmp "$work/gpu2.order" "$work/unsigned.order"
 answering n daymark --clock-file "$work/clock" order propose "$work/gpu2.order" --key "$keys/maker.key"
 json 0 '.items == []' inbox

@@ -59,7 +59,7 @@ json 3 '.error.text | contains("already has an open case")' "${case[@]}" --rule 
 id=$(dm chip deny --json | jq -r '.items[-1].case')
 succeeds dm chip deny gpu2 --case "$id" --answer No. --key "$keys/owner.key"
 answering n daymark --clock-file "$work/clock" chip deny gpu2 --case "$id" --key "$keys/maker.key"
-check "a signer is told of the stop, and asked" grep -zq 'a denial stops hub/gpu2. This lasts until.*Sign? ' "$work/terminal"
+check "a signer is told of the stop, and asked" grep -zq 'a denial begins for hub/gpu2. This lasts until.*Sign? ' "$work/terminal"
 json 0 '.finding == null' chip deny gpu2
 json 0 '.restored' chip restore gpu2
 json 0 '.items == []' chip deny

@@ -45,7 +45,7 @@ TEST_F(EntitlementChanges, AnAmendmentNamesTheSuspensionThatItEnds) {
 TEST_F(EntitlementChanges, ANewSuspensionEndsTheOneBefore) {
   after.add(14, Suspension{2, Scope::gpu, testing::day(30)});
   EXPECT_EQ(consequences(14), (Sentences{"On 2027-03-15T00:00:00Z, the suspension of node1/gpu3 "
-                                         "ends. Work then stops on 2027-03-18T00:00:00Z.",
+                                         "ends. Work is then permitted until 2027-03-18T00:00:00Z.",
                                          "On 2027-03-28T00:00:00Z, the suspension of node1/gpu3 "
                                          "continues instead of ending. This lasts until "
                                          "2027-03-31T00:00:00Z."}));
