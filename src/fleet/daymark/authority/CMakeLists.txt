@@ -21,6 +21,7 @@ daymark_library(authority
     forecast/batch_summary.cc forecast/forecast.cc forecast/order_events.cc forecast/recent_batches.cc
     forecast/log_entries.cc forecast/references.cc forecast/routes.cc
     metering/collector.cc metering/history.cc metering/hours.cc metering/members.cc metering/routes.cc metering/summaries.cc metering/tally.cc routes_usage.cc
+    gate_status.cc
   TESTS sync/mailbox_test.cc sync/sync_test.cc key_login_test.cc proposal_store_test.cc proposal_test.cc
     expiries_test.cc peer_watch_test.cc tls_key_test.cc cosignature_rounds_test.cc licence_limits_test.cc problems_test.cc
     answers_test.cc appeal_desk_test.cc batch_desk_test.cc batch_leaves_test.cc

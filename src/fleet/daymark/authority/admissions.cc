@@ -111,7 +111,8 @@ Outcome<void> Admissions::remove(const Document& request) {
         records_.remove_document({DocumentKind::host, request.chip, request.subject, {}, {}}));
   }
   if (!is_kept && request.kind == DocumentKind::admission) {
-    DAYMARK_CHECK(records_.remove_document({DocumentKind::gpu_name, request.chip, {}, {}, {}}));
+    for (const DocumentKind kind : {DocumentKind::gpu_name, DocumentKind::gate_status})
+      DAYMARK_CHECK(records_.remove_document({kind, request.chip, {}, {}, {}}));
   }
   return records_.remove_document(request);
 }

@@ -329,6 +329,18 @@ TEST_F(LimitsTest, ASyncOrAGroupOfRequestsTwiceIsStoredOnce) {
     EXPECT_EQ(fleet.office.records->documents_of_all(kind)->size(), 1U);
 }
 
+TEST_F(LimitsTest, StandingsEndWithTheLastReportedGateOnlyOnRequest) {
+  const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
+  ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
+  const std::string report = R"({"host": "a", "chips": {")" + id + R"(": "gpu0"})";
+  for (const char* const rest : {R"(, "gate": "open"})", R"(, "gate": "closed"})", "}"})
+    post_twice("/names", agent, report + rest);
+  EXPECT_EQ(ask("POST", "/names", agent, report + R"(, "gate": "ajar"})").status, 400);
+  const std::string with_gates = ask("GET", "/standings?names=1&gates=1", operators).body;
+  EXPECT_EQ(Json::from_cbor(with_gates)[0][0][6], "closed");
+  EXPECT_EQ(Json::from_cbor(ask("GET", "/standings?names=1", operators).body)[0][0].size(), 6U);
+}
+
 TEST_F(LimitsTest, AGateOpeningIsAProblemUntilItEnds) {
   const Grant host{GrantScope::of_host(Purpose::host), Digest{7}, {}};
   ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));

@@ -157,7 +157,8 @@ enum class DocumentKind : int {
   usage_head = 24,        ///< the head of that summary alone
   usage_collection = 25,  ///< of no chip: the owner's setting for the collection of usage
   usage_commitment = 26,  ///< of no chip: an entry that may be logged; the subject is its hash
-  wrapped_key = 27        ///< of no chip: the encrypted usage key for the console
+  wrapped_key = 27,       ///< of no chip: the encrypted usage key for the console
+  gate_status = 28        ///< the name of the GateStatus that the GPU's host last reported
 };
 
 /// Something a chip or verifier sent, as received. `subject` tells several of one kind apart.

@@ -5,6 +5,7 @@
 #include "daymark/authority/chip_directory.h"
 #include "daymark/authority/denial_cases.h"
 #include "daymark/authority/errors.h"
+#include "daymark/authority/gate_status.h"
 #include "daymark/authority/retirements.h"
 #include "daymark/authority/routes_internal.h"
 #include "daymark/base/errors.h"
@@ -16,6 +17,16 @@ namespace daymark::authority::chips {
 namespace {
 
 using ChipsJson = nlohmann::ordered_json;
+
+/// Every host repeats its report when it starts, so only a change is written.
+Outcome<void> store_gate_status(Authority& authority, const ChipId& chip, GateStatus status) {
+  const std::string_view name = name_of(status);
+  Records& records = authority.records();
+  DAYMARK_TRY(const auto stored, records.documents(DocumentKind::gate_status, chip));
+  if (!stored.empty() && text_of(stored.front().body) == name) return {};
+  return records.put_document(
+      {DocumentKind::gate_status, chip, {}, {name.begin(), name.end()}, authority.clock().now()});
+}
 
 /// Serial numbers come from other machines, and need not be UTF-8.
 net::HttpResponse chips_response(const ChipsJson& document) {
@@ -103,6 +114,7 @@ Outcome<net::HttpResponse> get_names(Authority& authority, const RouteCall& call
 
 Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(NameReport report, parse_name_report(call.request->body));
+  DAYMARK_TRY(const std::optional<GateStatus> gate, parse_gate_status(call.request->body));
   if (report.gate_opening) {
     if (report.gate_opening->from > authority.clock().now() + gate_opening_ahead_max) {
       return refuse(errc::usage_wrong, "gate_opening.from",
@@ -128,6 +140,7 @@ Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& cal
     DAYMARK_CHECK(directory.set_name(chip, report.host + "/" + report.names[chip]));
     if (report.gate_opening)
       DAYMARK_CHECK(directory.record_gate_opening(chip, *report.gate_opening));
+    if (gate) DAYMARK_CHECK(store_gate_status(authority, chip, *gate));
   }
   return chips_response({{"stored", known.size()}, {"unknown", unknown}});
 }

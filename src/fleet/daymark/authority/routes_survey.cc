@@ -53,22 +53,23 @@ Outcome<DocumentBodies> document_bodies(Records& records, DocumentKind kind,
   return out;
 }
 
-/// The signature was verified when the attestation came in.
+/// The signature was verified when the attestation came in. `texts` go at the end of the row.
 Outcome<Row> standing_row(const ChipRecord& chip, ByteView stored,
-                          std::optional<std::string_view> name) {
+                          std::span<const std::string_view> texts) {
   governor::Attestation claims;
   if (!stored.empty()) {
     DAYMARK_TRY(const cbor::Sign1 message, about(cbor::parse_sign1(stored), "attestation"));
     DAYMARK_TRY(claims, about(governor::parse_attestation(message.payload), "attestation"));
   }
   return cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(name ? 6 : 5);
+    writer.open_array(5 + texts.size());
     writer.put_bytes(chip.chip.view());
     writer.put_text(chip.model);
     writer.put_text(chip.serial);
     writer.put_unsigned(static_cast<std::uint64_t>(claims.standing));
     writer.put_integer(claims.clock.earliest.value);
-    if (name) writer.put_text(*name);
+    for (const std::string_view text : texts)
+      writer.put_text(text);
   });
 }
 
@@ -121,6 +122,7 @@ Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call
 
 Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const std::uint64_t with_names, number_in(call, "names"));
+  DAYMARK_TRY(const std::uint64_t with_gates, number_in(call, "gates"));
   DAYMARK_TRY(Page page, page_of(call));
   if (with_names != 0) {
     constexpr std::uint64_t named_page_max = 2500;
@@ -132,11 +134,16 @@ Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& 
   const bool last = cut_page(page, chips).empty();
   DAYMARK_TRY(auto attestations, document_bodies(records, DocumentKind::attestation, chips));
   DAYMARK_TRY(auto names, document_bodies(records, DocumentKind::gpu_name, chips));
+  DocumentBodies gates;
+  if (with_gates != 0) {
+    DAYMARK_TRY(gates, document_bodies(records, DocumentKind::gate_status, chips));
+  }
   std::vector<Row> rows;
   for (const ChipRecord& chip : chips) {
-    std::optional<std::string_view> name;
-    if (with_names != 0) name = text_of(names[chip.chip]);
-    DAYMARK_TRY(rows.emplace_back(), standing_row(chip, attestations[chip.chip], name));
+    std::vector<std::string_view> texts;
+    if (with_names != 0) texts.push_back(text_of(names[chip.chip]));
+    if (with_gates != 0) texts.push_back(text_of(gates[chip.chip]));
+    DAYMARK_TRY(rows.emplace_back(), standing_row(chip, attestations[chip.chip], texts));
   }
   return rows_response(rows, page, last);
 }

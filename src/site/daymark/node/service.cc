@@ -20,6 +20,7 @@
 #include "daymark/net/endpoint.h"
 #include "daymark/net/http_server.h"
 #include "daymark/net/unix_socket.h"
+#include "daymark/node/gate_report.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/gpu_list.h"
 #include "daymark/node/metering_internal.h"
@@ -267,6 +268,7 @@ void Service::Core::run_agents(const std::stop_token& stop) {
   agent::Teller outages("host");
   bool was_reached = true;
   OpeningReporter openings{installation::Directory(options.folder)};
+  GateReporter gate{installation::Directory(options.folder)};
   while (!stop.stop_requested()) {
     run_round(stop);
     const Outcome<void> reached = sync.state();
@@ -275,8 +277,9 @@ void Service::Core::run_agents(const std::stop_token& stop) {
       write_log(LogLevel::info, "host", "connected to the authority again");
     was_reached = reached.has_value();
     if (!reached && options.on_outage) options.on_outage();
-    // If this fails, the next round tries again.
+    // If these fail, a later round tries again.
     if (reached && !stop.stop_requested()) (void)openings.report(*peers.authority);
+    if (reached && !stop.stop_requested()) (void)gate.report(*peers.authority, peers.clock->tick());
     pacer.pause(backoff.pause_after(chips), stop);
   }
 }

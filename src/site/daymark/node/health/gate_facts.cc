@@ -1,27 +1,17 @@
 #include "daymark/node/health/gate_facts.h"
 
-#include <chrono>
-#include <filesystem>
-
-#include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/node/gate_report.h"
 
 namespace daymark::health {
 
 GateFacts read_gate_facts(const installation::Directory& directory) {
-  constexpr std::size_t size_max = std::size_t{16} << 20U;
-  const std::string file = directory.gate() + "/state.json";
-  const auto document = JsonDocument::parse(read_text(file, size_max).value_or(""), {file});
-  if (!document) return {};
-  const std::optional<JsonNode> open = document->root().find("open");
-  const std::optional<JsonNode> jobs = document->root().find("jobs");
-  if (!open || open->boolean().value_or(true) || !jobs) return {};
+  const authority::GateStatus status = node::read_gate_status(directory);
   GateFacts out;
-  // The gate rewrites the file every ten seconds. A file's time never follows a simulated clock.
-  std::error_code none;
-  out.is_abandoned = std::filesystem::file_time_type::clock::now() - std::chrono::minutes(1) >
-                     std::filesystem::last_write_time(file, none);
-  if (out.is_abandoned) return out;
+  out.is_abandoned = status == authority::GateStatus::stale;
+  if (status != authority::GateStatus::closed) return out;
+  const Outcome<JsonDocument> document = node::read_gate_file(directory);
+  const std::optional<JsonNode> jobs = document ? document->root().find("jobs") : std::nullopt;
+  if (!jobs) return out;
   for (const JsonNode& job : jobs->items().value_or(std::vector<JsonNode>{})) {
     const std::optional<JsonNode> stage = job.find("stage");
     if (stage && stage->is("frozen")) ++out.frozen_jobs;

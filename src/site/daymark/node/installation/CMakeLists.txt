@@ -1,6 +1,7 @@
 daymark_library(node_installation
   SOURCES address.cc background.cc backups.cc certificate.cc login.cc metering_fleet.cc trust.cc context.cc credentials.cc enforcement.cc first_start.cc gpu_discovery.cc handover.cc party_access.cc production.cc secret_keys.cc invitations.cc join_token.cc joining.cc
     gpu_list.cc gpu_survey.cc gpu_update.cc gpu_watcher.cc service_detection.cc host_options.cc lifecycle.cc local_roles.cc logs.cc missed_gpus.cc optional_services.cc parts.cc ports.cc settings.cc setup.cc start.cc uninstall.cc usage_collection.cc
+    host_report.cc
   TESTS address_test.cc background_test.cc context_test.cc enforcement_test.cc first_start_test.cc gpu_discovery_test.cc handover_test.cc invitations_test.cc
     join_token_test.cc lifecycle_test.cc logs_test.cc owner_control_test.cc parts_test.cc production_test.cc settings_test.cc setup_test.cc
     gpu_list_test.cc gpu_update_test.cc service_detection_test.cc local_roles_test.cc uninstall_test.cc

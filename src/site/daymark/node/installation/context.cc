@@ -10,9 +10,9 @@
 
 #include "daymark/authority/chip_directory.h"
 #include "daymark/authority/client.h"
-#include "daymark/authority/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json_node.h"
+#include "daymark/node/installation/host_report.h"
 #include "daymark/node/installation/state_files.h"
 
 namespace daymark::installation {
@@ -113,31 +113,10 @@ std::string host_name() {
 
 Outcome<bool> report_names(const authority::AuthorityClient& server,
                            std::span<const ContextChip> chips, std::string_view gate_opening) {
-  constexpr std::size_t chips_per_request = 128;  // They fit the limit on a request's size.
-  bool is_complete = true;
-  Json names = Json::object();
-  for (const ContextChip& chip : chips) {
-    // A GPU whose governor has not started has no chip ID yet.
-    is_complete = is_complete && !chip.id.empty();
-    if (!chip.id.empty()) names[chip.id] = chip.name;
-    if (names.size() < chips_per_request && &chip != &chips.back()) continue;
-    Json report{{"host", host_name()}, {"chips", names}};
-    if (!gate_opening.empty()) report["gate_opening"] = Json::parse(gate_opening, nullptr, false);
-    const std::string request = report.dump();
-    // The caller also supervises the services, so it must not wait long.
-    const Outcome<std::string> body =
-        server.post("/names", bytes_of(request), "application/json",
-                    {.connect_timeout = seconds(3), .answer_timeout = seconds(5)});
-    // An authority of an earlier release does not store names.
-    if (!body && body.error().error.code == errc::authority_not_found) return true;
-    if (!body) return std::unexpected(body.error());
-    DAYMARK_TRY(const JsonDocument answer, JsonDocument::parse(*body, {server.url()}));
-    DAYMARK_TRY(const JsonNode stored, answer.root().at("stored"));
-    DAYMARK_TRY(const std::uint32_t count, stored.number());
-    is_complete = is_complete && count == names.size();
-    names = Json::object();
-  }
-  return is_complete;
+  nlohmann::json fields = nlohmann::json::object();
+  if (!gate_opening.empty())
+    fields["gate_opening"] = nlohmann::json::parse(gate_opening, nullptr, false);
+  return report_host(server, chips, fields);
 }
 
 }  // namespace daymark::installation
