@@ -48,6 +48,21 @@ function filterTime(page: Page, searches: string[]): Promise<number> {
   }, searches);
 }
 
+/** The slowest change of the sort order, from the click to the painted frame. */
+function sortTime(page: Page): Promise<number> {
+  return page.locator('th button').evaluateAll(async (buttons: HTMLButtonElement[]) => {
+    let slowest = 0;
+    // The third click restores the default order.
+    for (const button of buttons.flatMap((one) => [one, one, one])) {
+      const began = performance.now();
+      button.click();
+      await new Promise((done) => requestAnimationFrame(() => setTimeout(done)));
+      slowest = Math.max(slowest, performance.now() - began);
+    }
+    return slowest;
+  });
+}
+
 async function measureFleet(fleet: Installation, open: Open) {
   await fleet.addChips(chips - 1);
   const count = chips.toLocaleString('en');
@@ -64,6 +79,7 @@ async function measureFleet(fleet: Installation, open: Open) {
   report('every proof of them verified', all.millis);
   report('  longest stall', all.stall);
   report('filter', await filterTime(page, searches), 100);
+  report('sort', await sortTime(page), 100);
   await page.getByLabel('Select all matching rows').check();
   for (const group of ['host', 'site']) {
     await page.getByLabel('Group by').selectOption(group);

@@ -19,7 +19,7 @@ const step = scene(
 );
 
 step('a link signs one tab in, once', async ({ page, open, link }) => {
-  await sees(page, 'No GPU is stopped, and no stop has been announced');
+  await sees(page, 'No GPU is suspended, and no restriction has been announced');
   await inspect(page, 'first-view');
   assert.doesNotMatch(
     page.url() + JSON.stringify(await page.context().storageState()),
@@ -43,7 +43,7 @@ step('daymark up opens the page from a terminal', async ({ fleet, open }) => {
   await until(() => existsSync(`${browser}.html`));
   assert.equal(statSync(`${browser}.html`).mode & 0o777, 0o600);
   const page = await open(`file://${browser}.html`);
-  await sees(page, 'No GPU is stopped, and no stop has been announced');
+  await sees(page, 'No GPU is suspended, and no restriction has been announced');
   await page.close();
 });
 
@@ -104,7 +104,7 @@ step(
     await sees(page, /^ended$/);
     await inspect(page, 'orders');
     await go(page, '#/fleet');
-    await sees(page, 'No GPU is stopped, and no stop has been announced');
+    await sees(page, 'No GPU is suspended, and no restriction has been announced');
   },
 );
 
@@ -127,7 +127,7 @@ step(
     const auditor = await open(`file://${savedPage}#/fleet`);
     await auditor.getByLabel('Authority URL').fill(fleet.started.authority);
     await signIn(auditor, credential, fleet.started.fingerprint.toUpperCase());
-    await sees(auditor, 'No GPU is stopped, and no stop has been announced');
+    await sees(auditor, 'No GPU is suspended, and no restriction has been announced');
     page.once('dialog', (dialog) => void dialog.accept());
     await page.getByRole('row', { name: 'auditor' }).getByRole('button').click();
     await sees(auditor, 'revoked');
@@ -150,6 +150,8 @@ step("a signer sees orders, and standings as the server's word", async ({ fleet,
   const page = await open(fleet.started.authority);
   await signIn(page, readText(`${fleet.folder}/signer`), fleet.started.fingerprint);
   await sees(page, 'has no permission to read their signed states');
+  await sees(page, "may not read the GPUs' locations");
+  await sees(page, 'the enrolments of 2 of 2 GPUs');
   await nothingIsGreen(page);
   await go(page, '#/access');
   await sees(page, 'Only an admin can grant and revoke');
@@ -166,7 +168,7 @@ step('the served page is the saved one, and may call its own server alone', asyn
 });
 
 step(
-  'trust follows an amendment, and a suspension under it stops the chips',
+  'trust follows an amendment, and a suspension under it takes effect',
   async ({ page, fleet }) => {
     fleet.run('keygen', 'regulator', '--out', 'new');
     fleet.run('up', 'handover', 'regulator', 'new/regulator.pub');
@@ -175,12 +177,13 @@ step(
     fleet.setClock(73);
     fleet.order(['owner', 'maker'], 'suspend', '--for', '5d', '--reason', 'under the next charter');
     await page.reload();
-    await sees(page, '2 GPUs are about to stop');
+    await sees(page, '2 GPUs are about to be suspended');
     fleet.setClock(146);
-    await sees(page, '2 GPUs are stopped');
+    await sees(page, '2 GPUs are suspended');
     await page.locator('tbody a').first().click();
     await sees(page, 'amend order');
-    await sees(page, 'Verified under your charter');
+    await sees(page, 'Signatures verified under your charter');
+    assert.equal(await page.locator('.headline.good').count(), 0);
     await go(page, '#/log');
     await sees(page, 'The log is consistent, and all 7 entries');
   },

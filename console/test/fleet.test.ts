@@ -45,7 +45,7 @@ async function tabTo(page: Page, selector: string) {
 }
 
 step('silent chips are not green', async ({ page }) => {
-  await sees(page, 'No order is stopping your GPUs, but 5 are out of contact');
+  await sees(page, 'No order suspends your GPUs, but 5 are out of contact');
   await page.getByRole('link', { name: '5 No contact' }).click();
   await sees(page, '5 rows');
   assert.equal(await page.locator('tbody .good, .headline.good').count(), 0);
@@ -93,7 +93,7 @@ step('a suspension is announced while the page is open', async (stage) => {
     '--reason',
     'export review',
   );
-  await sees(page, '32 GPUs are about to stop');
+  await sees(page, '32 GPUs are about to be suspended');
   await sees(page, /takes effect in (2 d 23 h|3 d)/);
   await page.locator('.counts .good').waitFor();
   if (isForPicture) {
@@ -119,15 +119,15 @@ step('the keyboard alone leads from fleet to chip, order and log', async ({ page
   await tabTo(page, '[type=search]');
   await page.keyboard.type('simulated-0');
   await follow('tbody a', 'Both verifiers agree', 'chip');
-  await sees(page, 'Verified under your charter');
-  await follow('tbody a', 'The GPUs stop working', 'order');
+  await sees(page, 'Signatures verified under your charter');
+  await follow('tbody a', 'Jobs are blocked only where the host runs a gate', 'order');
   await follow('nav [href="#/log"]', 'The log is consistent, and all 1,002 entries', 'log');
 });
 
 for (const [locale, colorScheme, width, stopping, agree] of [
-  ['en', 'dark', 360, '32 GPUs are about to stop', 'Both verifiers agree'],
-  ['zh-CN', 'light', 360, '32 张加速卡即将停止', '两个核实程序结论一致'],
-  ['zh-TW', 'dark', 1280, '32 張加速卡即將停止', '兩個核實程式結論一致'],
+  ['en', 'dark', 360, '32 GPUs are about to be suspended', 'Both verifiers agree'],
+  ['zh-CN', 'light', 360, '32 张加速卡即将被暂停', '两个核实程序结论一致'],
+  ['zh-TW', 'dark', 1280, '32 張加速卡即將被暫停', '兩個核實程式結論一致'],
 ] as const) {
   step(`${locale}, ${colorScheme}, ${width} px wide`, async ({ fleet, open, chip, order }) => {
     const page = await open(fleet.link(), {
@@ -156,7 +156,7 @@ step('the server goes and comes back', async ({ page, fleet }) => {
   await go(page, '#/fleet?q=rack003-0');
   fleet.run('down');
   await sees(page, 'The authority is not responding');
-  await sees(page, '32 GPUs are about to stop');
+  await sees(page, '32 GPUs are about to be suspended');
   await nothingIsGreen(page);
   await inspect(page, 'server-gone');
   fleet.run('up', '--detach');

@@ -66,7 +66,7 @@ async function mapNames(page: Page, ...expected: string[]) {
 
 step('a healthy fleet shows no outage and no count of zero', async ({ page }) => {
   await page.locator('.headline.good').waitFor();
-  assert.equal(await page.locator('.forecast [title$="No stop expected 49"]').count(), 10);
+  assert.equal(await page.locator('.forecast [title$="Allowed to run 49"]').count(), 10);
   assert.deepEqual(await page.locator('.counts b').allInnerTexts(), ['49', '7', '49']);
   await mapNames(page, 'Singapore', 'Malaysia', 'Jakarta');
 });
@@ -81,6 +81,37 @@ step('names sort naturally, and a search may match nothing', async ({ page }) =>
   await sees(page, 'Nothing matches');
   await press(page, 'Clear filters');
   await sees(page, '49 rows');
+});
+
+step('columns sort by keyboard, in both directions and across pages', async ({ page }) => {
+  const names = () => page.locator('tbody a').allInnerTexts();
+  const sorted = () =>
+    page
+      .locator('th[aria-sort]')
+      .evaluateAll((all) => all.map((th) => `${th.textContent} ${th.ariaSort}`));
+  await go(page, '#/fleet?page=2');
+  assert.deepEqual(await sorted(), []);
+  await page.getByLabel('Select all matching rows').focus();
+  for (const key of ['Tab', 'Tab', 'Tab', 'Enter']) await page.keyboard.press(key);
+  assert.deepEqual(await sorted(), ['Model ascending']);
+  assert.equal(new URL(page.url()).hash, '#/fleet?sort=model');
+  assert.deepEqual((await names()).slice(0, 3), ['node001/gpu3', 'node001/gpu7', 'node002/gpu3']);
+  await page.keyboard.press('Space');
+  assert.deepEqual(await sorted(), ['Model descending']);
+  assert.equal(await page.locator('tbody tr', { hasText: 'Ascend' }).count(), 0);
+  await page.keyboard.press('Enter');
+  assert.deepEqual(await sorted(), []);
+
+  await go(page, '#/fleet?q=node001/&sort=-name');
+  assert.deepEqual((await names()).slice(0, 2), ['node001/gpu10', 'node001/gpu7']);
+  assert.match((await csvLines(page))[1] ?? '', /,gpu10,/);
+  // Only node006 is far from the beacon.
+  await go(page, '#/fleet?sort=-place&q=node');
+  assert.equal((await names())[0], 'node006/gpu0');
+  await inspect(page, 'fleet-sorted');
+  await go(page, '#/fleet?sort=colour&concern=stopped');
+  await sees(page, '49 rows');
+  await go(page, '#/fleet');
 });
 
 step('typing changes the address once, and Back returns to the search', async ({ page }) => {
@@ -175,7 +206,7 @@ step('an order names at most 32 GPUs or the whole fleet', async ({ page }) => {
   await press(page, 'Clear selection');
 });
 
-step('on a phone, rows are cards', async ({ fleet, open }) => {
+step('on a phone, rows are cards that start on the first screen', async ({ fleet, open }) => {
   const page = await open(`${fleet.link()}&q=node006/gpu1`, {
     locale: 'zh-CN',
     colorScheme: 'dark',
@@ -183,6 +214,12 @@ step('on a phone, rows are cards', async ({ fleet, open }) => {
   });
   await sees(page, '距新加坡不超过');
   await mapNames(page, '新加坡', '马来西亚');
+  const top = await page
+    .locator('.toolbar')
+    .evaluate((one) => one.getBoundingClientRect().top + scrollY);
+  assert.ok(top < 600, `the list starts at ${top} px`);
+  await press(page, '型号');
+  await page.locator('th[aria-sort=ascending]').waitFor();
   await page.locator('tbody input').check();
   assert.ok(await page.locator('.scroll').evaluate((box) => box.scrollWidth <= box.clientWidth));
   await inspect(page, 'fleet-phone');

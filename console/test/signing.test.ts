@@ -109,7 +109,12 @@ step(
     await sees(page, 'Nothing is waiting for your signature');
     await inspect(page, 'inbox-empty');
     await go(page, '#/fleet');
-    await sees(page, 'No GPU is stopped');
+    await sees(page, 'No GPU is suspended');
+    await sees(page, "may not read the GPUs' locations");
+    assert.doesNotMatch(await page.locator('main').innerText(), /Unknown location|No beacon/);
+    await inspect(page, 'fleet-regulator');
+    await page.locator('tbody a').first().click();
+    await sees(page, 'includes its location, which your key');
     await go(page, '#/inbox');
   },
 );
@@ -160,6 +165,9 @@ step('the owner signs a second one and appeals against it', async ({ owner, regu
   await inspect(regulator, 'draft');
   await sign(regulator, 'Sign and propose');
   await sees(owner, 'Suspend 1 GPU for 5 days');
+  await sees(owner, 'For 1 GPU, the host reports no kernel gate');
+  await sees(owner, 'a suspension begins for');
+  assert.doesNotMatch(await owner.locator('main').innerText(), /\bstops?\b/);
   await inspect(owner, 'inbox');
   await sign(owner);
   await sees(owner, 'Suspension · 1 GPU · takes effect in');

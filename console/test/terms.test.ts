@@ -20,15 +20,16 @@ step('terms that begin are the next event, and nothing is green', async ({ page 
   assert.equal(await page.locator('tbody .good, .headline.good').count(), 0);
 });
 
-step('only the log earns a check mark', async ({ page }) => {
-  const marks = await page
-    .locator('tbody tr', { hasText: 'licence terms take effect' })
-    .first()
-    .locator('.mark')
-    .allInnerTexts();
-  // Name, serial, state, model, the location once a beacon has measured it, and the next event.
-  assert.match(marks.join(''), /^\?ssss?✓[^✓]*$/);
-});
+step(
+  "a row has one mark, and only the log earns a check mark on the GPU's page",
+  async ({ page }) => {
+    assert.deepEqual(await page.locator('tbody .mark').allInnerTexts(), ['s', 's']);
+    await page.locator('tbody a').first().click();
+    await sees(page, 'licence terms take effect');
+    // The name, and the next event.
+    assert.deepEqual(await page.locator('.headline .mark').allInnerTexts(), ['?', '✓']);
+  },
+);
 
 step('the orders show the terms', async ({ page }) => {
   await go(page, '#/orders');

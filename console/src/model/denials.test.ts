@@ -74,7 +74,7 @@ test('a denial stops a GPU after the notice for a limited time, whatever its lic
   for (const rules of [charter, observing]) {
     const concernOn = (days: number) =>
       outlookOn(days, 'licensed', { ...relicensed, rules }).concern;
-    assert.deepEqual([3, 4, 23, 24].map(concernOn), ['stopping', 'stopped', 'stopped', 'working']);
+    assert.deepEqual([3, 4, 23, 24].map(concernOn), ['lapsing', 'lapsed', 'lapsed', 'working']);
   }
   const outlook = outlookOn(5, 'lapsed', relicensed);
   assert.equal(prospectOf(outlook, 23 * day, 24 * day), 'unlicensed');
@@ -85,9 +85,9 @@ test('a later restoration ends a denial, and a resume does not', () => {
   const concernAfter = (order: Order, chip = denied) =>
     outlookOn(3, 'licensed', { ...chip, orders: [order] }).concern;
   assert.equal(concernAfter(restoration), 'working');
-  assert.equal(concernAfter({ ...restoration, until: 0 }), 'stopping');
-  assert.equal(concernAfter({ ...restoration, issued: 0 }), 'stopping');
-  assert.equal(concernAfter({ ...restoration, wholeFleet: true }), 'stopping');
+  assert.equal(concernAfter({ ...restoration, until: 0 }), 'lapsing');
+  assert.equal(concernAfter({ ...restoration, issued: 0 }), 'lapsing');
+  assert.equal(concernAfter({ ...restoration, wholeFleet: true }), 'lapsing');
   assert.equal(concernAfter({ ...restoration, wholeFleet: true }, relicensed), 'working');
 });
 
@@ -105,11 +105,11 @@ test('grace announces no stop where the third edition waives it', () => {
     [observing, charter, { ...observing, edition: 2 }]
       .map((rules) => outlookOn(days, standing, { ...situation, rules }).concern)
       .join();
-  assert.equal(concernOf(101, 'grace', { leaf: licence }), 'waived,stopping,stopping');
-  assert.equal(concernOf(90, 'licensed', { leaf: licence }), 'waived,stopping,stopping');
-  assert.equal(concernOf(5, 'grace', outside), 'waived,stopping,stopping');
+  assert.equal(concernOf(101, 'grace', { leaf: licence }), 'waived,lapsing,lapsing');
+  assert.equal(concernOf(90, 'licensed', { leaf: licence }), 'waived,lapsing,lapsing');
+  assert.equal(concernOf(5, 'grace', outside), 'waived,lapsing,lapsing');
   // With a valid licence and no geofence, the allowance may be used up.
-  assert.equal(concernOf(5, 'grace', { leaf: licence }), 'stopping,stopping,stopping');
+  assert.equal(concernOf(5, 'grace', { leaf: licence }), 'lapsing,lapsing,lapsing');
   assert.equal(outlookOn(5, 'grace', outside).isOverdue, false);
   assert.equal(outlookOn(101, 'grace', outside).isOverdue, true);
 });

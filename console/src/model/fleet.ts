@@ -22,10 +22,15 @@ import {
   standings,
   type Statement,
 } from '../core/questions';
+import { naturalKey } from '../base/sort';
 import { say } from '../words/language';
 import { type Api, isDenied } from './api';
 import { rememberDenial, type SeenDenial } from './denials';
 import type { Law } from './law';
+
+/** The states of a kernel gate that a host can report. */
+const gateStates = ['none', 'open', 'stale', 'closed'] as const;
+export type GateState = (typeof gateStates)[number];
 
 export interface Chip {
   id: string;
@@ -33,6 +38,10 @@ export interface Chip {
   listed: { model: string; serial: string; standing: Standing; time: number };
   /** What the GPU's host calls itself and the GPU. Only the server reports it. */
   name?: { host: string; gpu: string };
+  /** What the host last said about its kernel gate. Only the server reports it. */
+  gate?: GateState;
+  /** The index in Fleet.sorted. */
+  position?: number;
   enrolment?: Enrolment;
   statement?: Statement;
   leaf?: Leaf;
@@ -47,11 +56,7 @@ export function chipName({ id, name, enrolment, listed }: Chip): string {
   return name ? `${name.host}/${name.gpu}` : (enrolment ?? listed).serial || id.slice(0, 12);
 }
 
-/** Comparing padded numbers as text is faster than Intl.Collator. */
-function sortKey(chip: Chip): string {
-  const padded = chipName(chip).replace(/\d+/g, (digits) => digits.padStart(10, '0'));
-  return `${chip.name ? 'a' : 'b'}${padded}`.toLowerCase();
-}
+const sortKey = (chip: Chip) => `${chip.name ? 'a' : 'b'}${naturalKey(chipName(chip))}`;
 
 type Proof = 'enrolment' | 'statement' | 'leaf';
 
@@ -68,10 +73,11 @@ const standingShape = tuple(
     serial: text,
     standing: numbered(standings),
     time: unsigned,
-    // "HOST/GPU". An authority of an earlier release omits it.
+    // An authority of an earlier release omits these two. The path is "HOST/GPU".
     path: optional(text),
+    gate: optional(text),
   },
-  1,
+  2,
 );
 const standingsShape = tuple({ rows: list(standingShape), next: optional(unsigned) });
 const leafShape = tuple({ batch: hex(32), leaf: bytes(), index: item, path: item });
@@ -117,6 +123,8 @@ export class Fleet {
   isListed = false;
   /** The authority refuses to show this user the GPUs' signed states. */
   areStatementsWithheld = false;
+  /** The same for their round trips. It is undefined until the page knows. */
+  areLocationsWithheld?: boolean;
   /** So many chips had their proofs looked at. */
   checked = 0;
   private bySlot: Chip[] = [];
@@ -133,7 +141,7 @@ export class Fleet {
     return (this.order ??= [...this.chips.values()]
       .map((chip) => ({ chip, key: sortKey(chip) }))
       .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
-      .map(({ chip }) => chip));
+      .map(({ chip }, position) => Object.assign(chip, { position })));
   }
 
   async list() {
@@ -158,6 +166,7 @@ export class Fleet {
   }
 
   async check() {
+    await this.checkLocationPermission();
     for (let first = 0; first < this.bySlot.length; first += proofsPerPage) {
       const chips = this.bySlot.slice(first, first + proofsPerPage);
       const statements = this.checkStatements(first, chips).catch((error: unknown) => {
@@ -172,15 +181,26 @@ export class Fleet {
   }
 
   private standings(first: number) {
-    return this.api.cbor(`/standings?after=${first}&names=1`, standingsShape);
+    return this.api.cbor(`/standings?after=${first}&names=1&gates=1`, standingsShape);
   }
 
-  private note({ id, path = '', ...listed }: ReturnType<typeof standingShape>): Chip {
+  /** /statements leaves withheld round trips out, which looks as if no beacon had answered. */
+  private async checkLocationPermission() {
+    const [chip] = this.bySlot;
+    if (!chip) return;
+    this.areLocationsWithheld ??= await this.api.bytes(`/chips/${chip.id}/ranging`).then(
+      () => false,
+      (error: unknown) => isDenied(error) || undefined,
+    );
+  }
+
+  private note({ id, path = '', gate, ...listed }: ReturnType<typeof standingShape>): Chip {
     const chip: Chip = this.chips.get(id) ?? { id, listed, faults: {} };
     const [, host, gpu] = /^(.+?)\/(.+)$/s.exec(path) ?? [];
     const isRenamed = chip.name?.host !== host || chip.name?.gpu !== gpu;
     if (isRenamed || !this.chips.has(id)) this.order = undefined;
     chip.name = host && gpu ? { host, gpu } : undefined;
+    chip.gate = gateStates.find((one) => one === gate);
     chip.listed = listed;
     this.chips.set(id, chip);
     return chip;

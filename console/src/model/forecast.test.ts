@@ -21,12 +21,12 @@ function judge(hours: number, standing: Standing, denied = false): string {
 
 test('a licence is expected to expire only in its last quarter or after a denial', () => {
   assert.equal(judge(18, 'licensed'), 'working clear');
-  assert.equal(judge(19, 'licensed'), 'stopping unlicensed');
-  assert.equal(judge(1, 'licensed', true), 'stopping unlicensed');
+  assert.equal(judge(19, 'licensed'), 'lapsing unlicensed');
+  assert.equal(judge(1, 'licensed', true), 'lapsing unlicensed');
   assert.equal(judge(19, 'released', true), 'working clear');
 });
 
-test('a stopped GPU is never expected to run without a known reason', () => {
-  assert.equal(judge(1, 'suspended'), 'stopped suspended');
-  assert.equal(judge(1, 'lapsed'), 'stopped unlicensed');
+test('a restricted GPU is never expected to run without a known reason', () => {
+  assert.equal(judge(1, 'suspended'), 'suspended suspended');
+  assert.equal(judge(1, 'lapsed'), 'lapsed unlicensed');
 });

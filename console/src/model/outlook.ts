@@ -1,4 +1,4 @@
-// Is anything stopping this chip, or about to?
+// Is anything restricting this chip, or about to?
 import { hour } from '../base/time';
 import type { Entry, Ranging, Standing } from '../core/questions';
 import type { CharterRules } from './charter-rules';
@@ -9,8 +9,10 @@ import type { Suspension } from './suspensions';
 /** The most urgent first. `working` is for chips of which everything is known. */
 export const concerns = [
   'faulty',
-  'stopped',
-  'stopping',
+  'suspended',
+  'lapsed',
+  'suspending',
+  'lapsing',
   'silent',
   'waived',
   'restricting',
@@ -55,7 +57,7 @@ export interface Circumstances {
   firstBatch?: Entry;
 }
 
-const silentAfter = 6 * hour;
+export const silentAfter = 6 * hour;
 const lightKmPerNano = 0.000299792458;
 
 /**
@@ -73,15 +75,15 @@ function concernOf(known: Omit<Outlook, 'concern'>, now: number, mayWaive: boole
   const { leaf, statement, faults } = chip;
   if (Object.values(faults).some(Boolean)) return 'faulty';
   if (standing === 'released' && isSigned) return 'working';
-  const binding =
-    suspensions.some(({ order }) => order.binds <= now) ||
-    (denial !== undefined && denial.starts <= now);
-  if (binding || standing === 'suspended' || standing === 'lapsed') return 'stopped';
+  if (standing === 'suspended' || suspensions.some(({ order }) => order.binds <= now))
+    return 'suspended';
+  if (standing === 'lapsed' || (denial && denial.starts <= now)) return 'lapsed';
+  if (suspensions.length > 0) return 'suspending';
   const isWaived = mayWaive && isStopWaived(chip, standing, now);
-  if (suspensions.length > 0 || denial || (standing === 'grace' && !isWaived)) return 'stopping';
+  if (denial || (standing === 'grace' && !isWaived)) return 'lapsing';
   if (now - time > silentAfter) return 'silent';
   const willExpire = standing === 'licensed' && (known.isDenied || known.isOverdue);
-  if (standing === 'grace' || willExpire) return isWaived ? 'waived' : 'stopping';
+  if (standing === 'grace' || willExpire) return isWaived ? 'waived' : 'lapsing';
   if (termsBegin) return 'restricting';
   const leafWithheld = statement?.licence !== 0 && !leaf;
   return isSigned && !leafWithheld ? 'working' : 'unchecked';

@@ -52,6 +52,13 @@ export function allowanceColumn({ watch }: Snapshot): Column<Outlook> {
       );
     },
     basis: (row) => basisOf(find(row)),
+    sort: {
+      name: 'allowance',
+      keyOf: (row) => {
+        const one = find(row);
+        return one && shareUsed(one);
+      },
+    },
   };
 }
 

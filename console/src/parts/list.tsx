@@ -1,7 +1,8 @@
-// A long list: filtered, grouped, in pages, and to be taken away as CSV or as the bundles of its chips.
+// A long list: sorted, filtered, grouped, in pages, and saved as CSV or as the bundles of its chips.
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { toCsv } from '../base/csv';
+import { sortedBy } from '../base/sort';
 import { chosenZone, inUtc, timeText } from '../base/time';
 import type { Basis } from '../model/basis';
 import { collectBundles } from '../model/bundles';
@@ -15,7 +16,7 @@ import { useSnapshot, useTask } from './hooks';
 import { filterOf, setFilters, setSearch, updateAddress } from './route';
 import { searchIn, type TextOf } from './search';
 import { type Selection, useSelection } from './selection';
-import { type Column, type Group, type Grouping, type Line, Table } from './table';
+import { type Column, type Group, type Grouping, type Line, type Sorting, Table } from './table';
 
 export type { Column };
 
@@ -51,9 +52,34 @@ interface ListProps<Row> {
 /** Two usual hosts, which fill a screen. Drawing the rows is most of the time that a filter takes. */
 const pageSize = 16;
 
+/** A value that is not an option, as in an old bookmark, hides nothing. */
+function choiceOf(name: string, options: Facet<unknown>['options']): string {
+  const chosen = filterOf(name);
+  return options.some(([value]) => value === chosen) ? chosen : '';
+}
+
+/** The address has `sort=NAME`, or `sort=-NAME` for descending order. */
+function currentSorting(): Sorting {
+  const value = filterOf('sort');
+  const isDescending = value.startsWith('-');
+  const name = value.slice(Number(isDescending));
+  const reversed = isDescending ? '' : `-${name}`;
+  const toggle = (next: string) => setFilters({ sort: next === name ? reversed : next, page: '' });
+  return { name, isDescending, toggle };
+}
+
+/** The rows are sorted before they are filtered, so that typing a search does not sort again. */
+function useSorted<Row>({ rows, columns }: ListProps<Row>, { name, isDescending }: Sorting): Row[] {
+  const keyOf = columns.find(({ sort }) => sort?.name === name)?.sort?.keyOf;
+  return useMemo(
+    () => (keyOf ? sortedBy(rows, keyOf, isDescending) : rows),
+    [rows, name, isDescending],
+  );
+}
+
 function useFiltered<Row>({ rows, facets, searched, normalForm }: ListProps<Row>): Row[] {
   const query = filterOf('q');
-  const chosen = facets.map(({ name }) => filterOf(name));
+  const chosen = facets.map(({ name, options }) => choiceOf(name, options));
   const search = useMemo(() => searchIn(rows, [searched].flat(), normalForm), [rows, chosenZone()]);
   const fits = (row: Row) => facets.every(({ of }, i) => !chosen[i] || of(row) === chosen[i]);
   return useMemo(
@@ -105,7 +131,7 @@ function Filters<Row>({ facets, groupings }: ListProps<Row>) {
   const choice = (name: string, title: string, options: Facet<Row>['options']) => (
     <label key={name}>
       <span class="quiet">{title}</span>
-      <select value={filterOf(name)} onChange={change(name)}>
+      <select value={choiceOf(name, options)} onChange={change(name)}>
         {options.map(([value, label]) => (
           <option key={value} value={value}>
             {label}
@@ -202,7 +228,8 @@ function Pager({ page, pages, count }: { page: number; pages: number; count: num
 
 export function List<Row>(props: ListProps<Row>) {
   const { name, title, rows, columns, groupings, selectable, empty } = props;
-  const matching = useFiltered(props);
+  const sorting = currentSorting();
+  const matching = useFiltered({ ...props, rows: useSorted(props, sorting) });
   const grouped = useGroupedLines(matching, groupings);
   const selection = useSelection(name, rows, selectable?.idOf);
   if (rows.length === 0)
@@ -223,7 +250,7 @@ export function List<Row>(props: ListProps<Row>) {
         <NoMatch {...props} />
       ) : (
         <div class="scroll" role="region" aria-label={title} tabIndex={0}>
-          <Table columns={columns} lines={shown} matching={matching} selection={selection} />
+          <Table {...{ columns, matching, selection, sorting }} lines={shown} />
         </div>
       )}
       <Pager page={page} pages={pages} count={matching.length} />

@@ -16,6 +16,7 @@ import { radiusKm } from '../model/outlook';
 import { say } from '../words/language';
 import { BasisLine } from './basis';
 import { Empty } from './blocks';
+import { useSnapshot } from './hooks';
 import { mapHeight as height, MapLabels, mapWidth as width } from './map-labels';
 import { beaconPoint, type Point, type Site, siteOf } from './places';
 
@@ -115,6 +116,13 @@ function drawing(discs: Disc[]) {
 export function DiscMap({ rangings, counted }: { rangings: Ranging[]; counted?: boolean }) {
   const discs = useMemo(() => discsOf(rangings), [rangings]);
   const picture = useMemo(() => discs.length > 0 && drawing(discs), [JSON.stringify(discs)]);
+  const { areLocationsWithheld } = useSnapshot().watch.fleet;
+  if (!picture && areLocationsWithheld)
+    return (
+      <Empty title={say('noPermission')}>
+        <p>{say('locationsWithheld')}</p>
+      </Empty>
+    );
   if (!picture)
     return (
       <Empty title={say('siteUnknown')}>

@@ -1,5 +1,6 @@
 // One page of a list, with its groups and checkboxes. On a phone, each row is a card (list.css).
 import type { ComponentChildren } from 'preact';
+import type { SortKey } from '../base/sort';
 import type { Basis } from '../model/basis';
 import { say } from '../words/language';
 import { Mark } from './basis';
@@ -13,6 +14,8 @@ export interface Column<Row> {
   basis?: (row: Row) => Basis | undefined;
   /** A second value, in small print below the first. */
   below?: Column<Row>;
+  /** Makes the column sortable; `name` is what the address calls it. */
+  sort?: { name: string; keyOf: (row: Row) => SortKey };
 }
 
 /** A way to group rows; `name` is what the address calls it. */
@@ -32,12 +35,21 @@ export interface Group<Row> {
 
 export type Line<Row> = Group<Row> | { row: Row };
 
+export interface Sorting {
+  /** Of the column. It is empty if the rows have their default order. */
+  name: string;
+  isDescending: boolean;
+  /** Goes from ascending to descending, and then back to the default order. */
+  toggle: (name: string) => void;
+}
+
 interface TableProps<Row> {
   columns: Column<Row>[];
   lines: Line<Row>[];
   /** The rows of all pages. */
   matching: Row[];
   selection?: Selection<Row>;
+  sorting: Sorting;
 }
 
 function Value<Row>({ column, row }: { column: Column<Row>; row: Row }) {
@@ -100,8 +112,19 @@ function PlainRow<Row>({ row, columns, selection }: TableProps<Row> & { row: Row
   );
 }
 
+function Heading<Row>({ column, sorting }: { column: Column<Row>; sorting: Sorting }) {
+  const { title, sort } = column;
+  if (!sort) return <th scope="col">{title}</th>;
+  const direction = sorting.isDescending ? 'descending' : 'ascending';
+  return (
+    <th scope="col" class="sortable" aria-sort={sorting.name === sort.name ? direction : undefined}>
+      <button onClick={() => sorting.toggle(sort.name)}>{title}</button>
+    </th>
+  );
+}
+
 export function Table<Row>(props: TableProps<Row>) {
-  const { columns, lines, matching, selection } = props;
+  const { columns, lines, matching, selection, sorting } = props;
   return (
     <table class="cards">
       <thead>
@@ -111,10 +134,8 @@ export function Table<Row>(props: TableProps<Row>) {
               <Checkbox selection={selection} rows={matching} label={say('selectMatching')} />
             </th>
           )}
-          {columns.map(({ title }) => (
-            <th key={title} scope="col">
-              {title}
-            </th>
+          {columns.map((column) => (
+            <Heading key={column.title} column={column} sorting={sorting} />
           ))}
         </tr>
       </thead>

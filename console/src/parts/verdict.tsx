@@ -40,9 +40,15 @@ export function Verdict({ core, second, agreement }: Verdicts) {
     );
   }
   const holds = core.verdict !== 'refused';
+  const isVerified = core.verdict === 'verified';
+  // PROTOCOL §13.3: valid signatures on what is only reported earn no green.
+  const isReported = core.trial || core.statements.some(({ forgeable }) => forgeable);
   return (
     <>
-      <Headline tone={tones[core.verdict]} text={say(`verdict.${core.verdict}`)}>
+      <Headline
+        tone={isVerified && isReported ? 'plain' : tones[core.verdict]}
+        text={say(isVerified ? 'verdict.signatures' : `verdict.${core.verdict}`)}
+      >
         {holds && <p>{core.summary}</p>}
         <p>
           {core.part && (

@@ -1,5 +1,6 @@
 // What the fleet's list and a chip's own screen both say of a chip.
 import { timeText } from '../base/time';
+import type { Leaf, Order } from '../core/questions';
 import { type Basis, basisInLog } from '../model/basis';
 import type { Concern, Outlook } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
@@ -8,8 +9,10 @@ import { say } from '../words/language';
 
 const tones: Record<Concern, Tone> = {
   faulty: 'bad',
-  stopped: 'bad',
-  stopping: 'warn',
+  suspended: 'bad',
+  lapsed: 'bad',
+  suspending: 'warn',
+  lapsing: 'warn',
   waived: 'warn',
   restricting: 'warn',
   silent: 'plain',
@@ -39,31 +42,45 @@ export function labelBasis({ chip: { enrolment } }: Outlook): Basis {
   return { by: enrolment ? 'signed' : 'server', asOf: enrolment?.logged ?? 0 };
 }
 
-/** The next thing that proven orders do to the chip. */
-export function nextEvent(
+interface Upcoming {
+  phrase:
+    | 'deniedFrom'
+    | 'deniedUntil'
+    | 'denied'
+    | 'suspendedFrom'
+    | 'suspendedUntil'
+    | 'termsFrom'
+    | 'licenceUntil';
+  source: Leaf | Order;
+  time?: number;
+}
+
+/** The next thing that proven orders do to the chip. Sorting uses it because it formats no text. */
+export function upcoming(
   { chip: { leaf }, standing, suspensions: [first], denial, termsBegin }: Outlook,
   now: number,
-): (Basis & { text: string }) | undefined {
+): Upcoming | undefined {
   if (denial && (!first || denial.starts < first.order.binds)) {
-    const { reason } = denial.leaf;
-    const text =
-      denial.starts > now && standing !== 'lapsed'
-        ? say('deniedFrom', reason, timeText(denial.starts))
-        : say('deniedUntil', reason, timeText(denial.ends));
-    return { ...basisInLog(denial.leaf), text };
+    return denial.starts > now && standing !== 'lapsed'
+      ? { phrase: 'deniedFrom', source: denial.leaf, time: denial.starts }
+      : { phrase: 'deniedUntil', source: denial.leaf, time: denial.ends };
   }
   if (first) {
-    const { binds } = first.order;
-    const text =
-      binds > now
-        ? say('suspendedFrom', timeText(binds))
-        : say('suspendedUntil', timeText(first.ends));
-    return { ...basisInLog(first.order), text };
+    return first.order.binds > now
+      ? { phrase: 'suspendedFrom', source: first.order, time: first.order.binds }
+      : { phrase: 'suspendedUntil', source: first.order, time: first.ends };
   }
   if (!leaf) return undefined;
-  if (termsBegin) return { ...basisInLog(leaf), text: say('termsFrom', timeText(termsBegin)) };
-  const text = leaf.denied
-    ? say('denied', leaf.reason)
-    : say('licenceUntil', timeText(leaf.notAfter));
-  return { ...basisInLog(leaf), text };
+  if (termsBegin) return { phrase: 'termsFrom', source: leaf, time: termsBegin };
+  return leaf.denied
+    ? { phrase: 'denied', source: leaf }
+    : { phrase: 'licenceUntil', source: leaf, time: leaf.notAfter };
+}
+
+export function nextEvent(outlook: Outlook, now: number): (Basis & { text: string }) | undefined {
+  const next = upcoming(outlook, now);
+  if (!next) return undefined;
+  const { phrase, source, time = 0 } = next;
+  const reason = phrase.startsWith('denied') ? [source.reason] : [];
+  return { ...basisInLog(source), text: say(phrase, ...reason, timeText(time)) };
 }

@@ -3,6 +3,7 @@ import { hour, timeText } from '../base/time';
 import type { Statement } from '../core/questions';
 import { type Basis, basisInLog } from '../model/basis';
 import { collectBundle } from '../model/bundles';
+import { gateOf, isRestricted } from '../model/enforcement';
 import { chipName } from '../model/fleet';
 import type { Outlook } from '../model/outlook';
 import { AllowanceFact } from '../parts/allowance';
@@ -22,12 +23,14 @@ import {
   standingText,
   toneOf,
 } from './chip-facts';
+import { GateReports, UseSince } from './enforcement';
 import { OrderList } from './orders';
 
 const joulesPerKwh = 3.6e6;
 
 function Grounds({ outlook }: { outlook: Outlook }) {
   const { id, enrolment, statement, leaf } = outlook.chip;
+  const gate = gateOf(outlook, useSnapshot().now);
   const unlicensed = statement?.licence === 0 ? standingBasis(outlook) : undefined;
   return (
     <dl>
@@ -54,6 +57,12 @@ function Grounds({ outlook }: { outlook: Outlook }) {
         )}
       </Fact>
       <AllowanceFact outlook={outlook} />
+      <Fact
+        name={say('gate.title')}
+        basis={gate === 'unknown' ? undefined : { by: 'server', asOf: 0 }}
+      >
+        {say(`gate.${gate}`)}
+      </Fact>
       <Fact name={say('kind.enrol')} basis={enrolment && basisInLog(enrolment)}>
         {enrolment && <IdLink to="order" id={enrolment.order} />}
       </Fact>
@@ -91,12 +100,13 @@ function History({ outlook: { chip, time } }: { outlook: Outlook }) {
       verdicts: await watch.law.verifier.judgeBundle(bytes, watch.access.trust || undefined),
     };
   };
-  const isReady = watch.law.charters.length > 0;
+  const isWithheld = watch.fleet.areLocationsWithheld;
+  const isReady = watch.law.charters.length > 0 && !isWithheld;
   const bundle = useLoaded(() => (isReady ? judge() : undefined), [isReady, time]);
   const { value } = bundle;
   return (
     <Card title={say('obeyed')}>
-      <Progress of={bundle} />
+      {isWithheld ? <p class="quiet">{say('bundleWithheld')}</p> : <Progress of={bundle} />}
       {value && <Verdict {...value.verdicts} />}
       {value && (
         <button onClick={() => download(`${chip.id}.bundle`, value.bytes)}>
@@ -114,6 +124,7 @@ export function ChipScreen({ subject }: { subject: string }) {
     return <p role="status">{say(snapshot.watch.fleet.isListed ? 'noSuchChip' : 'loading')}</p>;
   const { statement, faults } = outlook.chip;
   const next = nextEvent(outlook, snapshot.now);
+  const binding = outlook.suspensions.find(({ order }) => order.binds <= snapshot.now);
   return (
     <>
       <Headline tone={toneOf(outlook.concern, snapshot)} text={say(`concern.${outlook.concern}`)}>
@@ -128,6 +139,10 @@ export function ChipScreen({ subject }: { subject: string }) {
             {next.text} <Mark {...next} />
           </p>
         )}
+        {binding && outlook.concern === 'suspended' && (
+          <UseSince order={binding.order} gpus={[outlook]} />
+        )}
+        {isRestricted(outlook) && <GateReports gpus={[outlook]} />}
         {Object.values(faults)
           .filter(Boolean)
           .map((fault) => (

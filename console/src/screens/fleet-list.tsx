@@ -1,7 +1,9 @@
 // The fleet's list of GPUs: its columns, its groups, and the orders for a selection.
 import { timeText } from '../base/time';
+import { standings } from '../core/questions';
 import type { Basis } from '../model/basis';
 import { targetsMax } from '../model/drafts';
+import { gateOf, isRestricted } from '../model/enforcement';
 import { chipName } from '../model/fleet';
 import { concerns, countConcerns, type Outlook, radiusKm } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
@@ -20,6 +22,7 @@ import {
   standingBasis,
   standingText,
   toneOf,
+  upcoming,
 } from './chip-facts';
 
 const rangingBasis = ({ ranging }: Outlook): Basis | undefined =>
@@ -33,26 +36,51 @@ const name: Column<Outlook> = {
       {chipName(chip)}
     </a>
   ),
-  basis: (row) => nameBasis(row) ?? labelBasis(row),
+  sort: { name: 'name', keyOf: ({ chip }) => chip.position },
 };
 const serial: Column<Outlook> = {
   title: say('serial'),
   text: (row) => row.serial,
   basis: labelBasis,
 };
-const model: Column<Outlook> = { title: say('model'), text: (row) => row.model, basis: labelBasis };
+const model: Column<Outlook> = {
+  title: say('model'),
+  text: (row) => row.model,
+  basis: labelBasis,
+  sort: { name: 'model', keyOf: (row) => row.model },
+};
 const asOf: Column<Outlook> = { title: say('asOf'), text: ({ time }) => timeText(time) };
 const distance: Column<Outlook> = {
   title: say('fromBeacon'),
   text: ({ ranging }) => (ranging ? `≤ ${numberText(radiusKm(ranging))} km` : say('unknown')),
   basis: rangingBasis,
 };
-const place: Column<Outlook> = {
+
+const noPlace = ({ watch }: Snapshot, otherwise: 'unknown' | 'siteUnknown') =>
+  say(watch.fleet.areLocationsWithheld ? 'noPermission' : otherwise);
+
+const placeColumn = (snapshot: Snapshot): Column<Outlook> => ({
   title: say('where'),
   text: ({ ranging }) =>
-    ranging ? say('withinPlace', kmFromSite(ranging), siteOf(ranging).name) : say('unknown'),
+    ranging
+      ? say('withinPlace', kmFromSite(ranging), siteOf(ranging).name)
+      : noPlace(snapshot, 'unknown'),
   basis: rangingBasis,
-};
+  sort: {
+    name: 'place',
+    keyOf: ({ ranging }) => ranging && `${siteOf(ranging).name} ${kmFromSite(ranging)}`,
+  },
+});
+
+const gateColumn = ({ now }: Snapshot): Column<Outlook> => ({
+  title: say('gate.title'),
+  text: (row) => say(`gate.${gateOf(row, now)}`),
+  view: (row) => isRestricted(row) && say(`gate.${gateOf(row, now)}`),
+  basis: ({ chip }) => chip.gate && { by: 'server', asOf: 0 },
+});
+
+/** On the screen, only the state has a mark. The CSV and the GPU's page have the others. */
+const unmarked = (column: Column<Outlook>) => ({ ...column, basis: undefined });
 
 function columnsOf(snapshot: Snapshot): Record<'columns' | 'csvColumns', Column<Outlook>[]> {
   const standing: Column<Outlook> = {
@@ -60,21 +88,29 @@ function columnsOf(snapshot: Snapshot): Record<'columns' | 'csvColumns', Column<
     text: standingText,
     basis: standingBasis,
     view: (row) => <Badge tone={toneOf(row.concern, snapshot)}>{standingText(row)}</Badge>,
+    sort: {
+      name: 'state',
+      keyOf: (row) =>
+        concerns.indexOf(row.concern) * standings.length + standings.indexOf(row.standing),
+    },
   };
   const next: Column<Outlook> = {
     title: say('nextEvent'),
     text: (row) => nextEvent(row, snapshot.now)?.text ?? '',
     basis: (row) => nextEvent(row, snapshot.now),
+    sort: { name: 'next', keyOf: (row) => upcoming(row, snapshot.now)?.time },
   };
   const allowance = allowanceColumn(snapshot);
+  const place = placeColumn(snapshot);
+  const gate = gateColumn(snapshot);
   return {
     columns: [
-      { ...name, below: serial },
+      { ...name, below: unmarked(serial) },
       { ...standing, below: asOf },
-      model,
-      place,
-      next,
-      allowance,
+      unmarked(model),
+      unmarked(place),
+      { ...unmarked(next), below: unmarked(gate) },
+      unmarked(allowance),
     ],
     // Released columns keep their positions, so new ones go at the end.
     csvColumns: [
@@ -89,6 +125,7 @@ function columnsOf(snapshot: Snapshot): Record<'columns' | 'csvColumns', Column<
       { title: say('gpuName'), text: ({ chip }) => chip.name?.gpu ?? '', basis: nameBasis },
       place,
       allowance,
+      gate,
     ],
   };
 }
@@ -122,20 +159,20 @@ const byHost: Grouping<Outlook> = {
 };
 
 /** The authority knows no sites. GPUs share one if their nearest beacons are at the same city. */
-const bySite: Grouping<Outlook> = {
+const bySite = (snapshot: Snapshot): Grouping<Outlook> => ({
   name: 'site',
   title: say('siteByBeacon'),
   keyOf: ({ ranging }) => (ranging ? siteOf(ranging).key : ''),
   describe: (rows) => {
     const summary = <Summary rows={rows} />;
     const rangings = rows.flatMap(({ ranging }) => ranging ?? []);
-    if (!rangings[0]) return { title: say('siteUnknown'), summary };
+    if (!rangings[0]) return { title: noPlace(snapshot, 'siteUnknown'), summary };
     const km = rangings.reduce((most, one) => Math.max(most, kmFromSite(one)), 0);
     const oldest = rangings.reduce((least, { time }) => Math.min(least, time), Infinity);
     const title = say('withinPlace', km, siteOf(rangings[0]).name);
     return { title, basis: { by: 'signed', asOf: oldest }, summary };
   },
-};
+});
 
 function OrderLinks({ rows }: { rows: Outlook[] }) {
   const { outlooks, watch } = useSnapshot();
@@ -177,7 +214,7 @@ export function FleetList() {
       rows={snapshot.outlooks}
       {...columnsOf(snapshot)}
       facets={[{ name: 'concern', title: say('show'), options, of: ({ concern }) => concern }]}
-      groupings={[byHost, bySite]}
+      groupings={[byHost, bySite(snapshot)]}
       searched={searchedAt(snapshot.now)}
       chipsOf={(rows) => rows.map(({ chip }) => chip.id)}
       selectable={{ idOf: ({ chip }) => chip.id, actions: (rows) => <OrderLinks rows={rows} /> }}

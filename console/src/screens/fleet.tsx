@@ -1,8 +1,10 @@
-// Fleet: is anything stopping my chips, or about to?
+// Fleet: is anything restricting my chips, or about to?
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { chosenZone } from '../base/time';
+import type { Order } from '../core/questions';
 import { basisInLog, basisOfHead } from '../model/basis';
+import { isRestricted, suspendedBy } from '../model/enforcement';
 import { type Concern, concerns, countConcerns } from '../model/outlook';
 import type { Snapshot } from '../model/snapshot';
 import { BasisLine, Mark } from '../parts/basis';
@@ -12,6 +14,7 @@ import { useSnapshot } from '../parts/hooks';
 import { DiscMap } from '../parts/map';
 import { numberText, say, spanText } from '../words/language';
 import { toneOf } from './chip-facts';
+import { GateReports, UseSince } from './enforcement';
 import { FleetList } from './fleet-list';
 import { Problems, problemsOf } from './fleet-problems';
 import { phaseOf, scopeText, WaitingTerms } from './orders';
@@ -19,13 +22,15 @@ import { FleetUsage } from './usage';
 
 type Counts = Record<Concern | 'problems', number>;
 
-const announcedShown = 5;
+const ordersShown = 5;
 
 function answerOf({ isSure, watch }: Snapshot, counts: Counts, announced: number): [Tone, string] {
   const unknown = counts.silent + counts.unchecked;
   if (counts.faulty) return ['bad', say('fleet.faulty', counts.faulty)];
-  if (counts.stopped) return ['bad', say('fleet.stopped', counts.stopped)];
-  if (counts.stopping) return ['warn', say('fleet.stopping', counts.stopping)];
+  if (counts.suspended) return ['bad', say('fleet.suspended', counts.suspended)];
+  if (counts.lapsed) return ['bad', say('fleet.lapsed', counts.lapsed)];
+  if (counts.suspending) return ['warn', say('fleet.suspending', counts.suspending)];
+  if (counts.lapsing) return ['warn', say('fleet.lapsing', counts.lapsing)];
   if (counts.waived) return ['warn', say('fleet.waived', counts.waived)];
   if (counts.problems) return ['warn', say('fleet.problems', counts.problems)];
   if (!isSure || !watch.health || watch.fleet.checked === 0) return ['plain', say('fleet.unsure')];
@@ -34,42 +39,57 @@ function answerOf({ isSure, watch }: Snapshot, counts: Counts, announced: number
   return unknown ? ['plain', say('fleet.unknown', unknown)] : ['good', say('fleet.fine')];
 }
 
+/** The check mark belongs to the order. What followed from it is the hosts' report. */
+function OrderLine({ order }: { order: Order }) {
+  const { now, outlooks } = useSnapshot();
+  const isBinding = order.binds <= now;
+  return (
+    <>
+      <p>
+        <a href={`#/order/${order.hash}`}>
+          {say(`kind.${order.kind}`)} · {scopeText(order)}
+        </a>{' '}
+        · {isBinding ? say('phase.binding') : say('bindsIn', spanText(order.binds - now))}{' '}
+        {order.reason && (
+          <q>
+            <bdi>{order.reason}</bdi>
+          </q>
+        )}{' '}
+        <Mark {...basisInLog(order)} />
+      </p>
+      {isBinding && <UseSince order={order} gpus={suspendedBy(order, outlooks)} />}
+    </>
+  );
+}
+
 function Answer({ counts }: { counts: Counts }) {
   const snapshot = useSnapshot();
   const { book, log, fleet } = snapshot.watch;
-  const announced = [...book.proven.values()].filter(
-    (order) => phaseOf(order, snapshot) === 'announced',
-  );
+  const ordersIn = (phase: ReturnType<typeof phaseOf>) =>
+    [...book.proven.values()].filter((order) => phaseOf(order, snapshot) === phase);
+  const announced = ordersIn('announced');
+  const orders = [...ordersIn('binding'), ...announced];
+  const restricted = snapshot.outlooks.filter(isRestricted);
   const [tone, text] = answerOf(snapshot, counts, announced.length);
+  // Under any other answer, the log's check mark would seem to vouch for what hosts report.
+  const isQuiet = orders.length === 0 && restricted.length === 0 && !counts.problems;
   return (
     <Headline tone={tone} text={text}>
-      {announced.slice(0, announcedShown).map((order) => (
-        <p key={order.hash}>
-          <a href={`#/order/${order.hash}`}>
-            {say(`kind.${order.kind}`)} · {scopeText(order)}
-          </a>{' '}
-          · {say('bindsIn', spanText(order.binds - snapshot.now))}{' '}
-          {order.reason && (
-            <q>
-              <bdi>{order.reason}</bdi>
-            </q>
-          )}{' '}
-          <Mark {...basisInLog(order)} />
-        </p>
+      {orders.slice(0, ordersShown).map((order) => (
+        <OrderLine key={order.hash} order={order} />
       ))}
+      {orders.length > ordersShown && <a href="#/orders">{say('all')}</a>}
+      <GateReports gpus={restricted} />
       <WaitingTerms />
-      {announced.length > announcedShown && <a href="#/orders?phase=announced">{say('all')}</a>}
       <p class="quiet">
         {say(
-          'checkedSoFar',
+          fleet.areStatementsWithheld ? 'checkedWithoutStates' : 'checkedSoFar',
           fleet.checked,
           fleet.chips.size,
           log.progress?.read ?? log.entries.length,
         )}
       </p>
-      {snapshot.isSure && announced.length === 0 && !counts.problems && log.head && (
-        <BasisLine {...basisOfHead(log.head)} />
-      )}
+      {snapshot.isSure && isQuiet && log.head && <BasisLine {...basisOfHead(log.head)} />}
     </Headline>
   );
 }
@@ -165,9 +185,13 @@ export function FleetScreen() {
   return (
     <>
       {summary}
-      <FleetUsage />
-      {whereAndWhen}
-      <FleetList />
+      <div class="fleet-details">
+        <div class="fleet-charts">
+          <FleetUsage />
+          {whereAndWhen}
+        </div>
+        <FleetList />
+      </div>
     </>
   );
 }

@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks';
 import { timeText } from '../base/time';
 import type { Appeal, Order } from '../core/questions';
 import { type Basis, basisInLog } from '../model/basis';
+import { suspendedBy } from '../model/enforcement';
 import type { OrderBook } from '../model/orders';
 import { statedEnd } from '../model/restorations';
 import { isSuspension } from '../model/suspensions';
@@ -11,6 +12,7 @@ import { Card, Field, Headline, Progress } from '../parts/blocks';
 import { Confirm } from '../parts/confirm';
 import { useLoaded, useSession, useSnapshot, useTask } from '../parts/hooks';
 import { partyText, say, spanText } from '../words/language';
+import { GateReports, UseSince } from './enforcement';
 import { KeyHint } from './key';
 import { Effect, FullText, Targets } from './order-content';
 import { endOf, kindText, phaseOf, phaseTones, scopeText } from './orders';
@@ -105,6 +107,18 @@ function Remedies({ order }: { order: Order }) {
   );
 }
 
+function HostReports({ order }: { order: Order }) {
+  const { outlooks, now } = useSnapshot();
+  const gpus = suspendedBy(order, outlooks);
+  if (gpus.length === 0) return null;
+  return (
+    <Card title={say('hostReports')}>
+      {order.binds <= now && <UseSince order={order} gpus={gpus} />}
+      <GateReports gpus={gpus} />
+    </Card>
+  );
+}
+
 function Facts({ order, basis }: { order: Order; basis: Basis }) {
   const { book } = useSnapshot().watch;
   const appeal = book.appeals.get(order.hash);
@@ -169,6 +183,7 @@ export function OrderScreen({ subject }: { subject: string }) {
             <Effect order={order} charter={order.charter} />
             <FullText order={order} />
           </Card>
+          <HostReports order={order} />
           {isSuspension(order) && phase !== 'ended' && <Remedies order={order} />}
         </div>
       </div>

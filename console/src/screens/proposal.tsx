@@ -9,6 +9,7 @@ import { Row } from '../parts/blocks';
 import { useSession, useSnapshot } from '../parts/hooks';
 import { listText, partyText, say, spanText } from '../words/language';
 import { CharterChanges } from './charter-changes';
+import { GateReports } from './enforcement';
 import { Effect, FullText, Targets } from './order-content';
 import { scopeText } from './orders';
 
@@ -118,6 +119,14 @@ function Terms({ proposal, order }: { proposal: Proposal; order: ProposedOrder }
   );
 }
 
+/** A suspension blocks jobs only through the hosts' gates, so the signer sees them first. */
+function TargetGates({ order: { kind, wholeFleet, chips } }: { order: ProposedOrder }) {
+  const { outlooks } = useSnapshot();
+  if (kind !== 'suspend') return null;
+  const gpus = wholeFleet ? outlooks : outlooks.filter(({ chip }) => chips.includes(chip.id));
+  return <GateReports gpus={gpus} />;
+}
+
 interface ProposalProps {
   proposal: Proposal;
   /** Who vouches for it while nobody has signed. The user's own draft needs no mark. */
@@ -143,6 +152,7 @@ export function ProposalCard({ proposal, source, children }: ProposalProps) {
       {order && (
         <>
           <Effect order={order} charter={charter} />
+          <TargetGates order={order} />
           <Warnings proposal={proposal} order={order} />
           <Terms proposal={proposal} order={order} />
           <FullText order={order} />

@@ -1,4 +1,4 @@
-// The text of the fleet's list, map and problems.
+// The text of the fleet's list, map, gates and problems.
 export const fleet = {
   timeZone: ['Time zone', '时区', '時區'],
   localTime: ['Local time', '本地时间', '本地時間'],
@@ -62,13 +62,24 @@ export const fleet = {
     '地图数据：Natural Earth、GeoNames',
     '地圖資料：Natural Earth、GeoNames',
   ],
+  noPermission: ['No permission to view', '无权查看', '無權檢視'],
+  locationsWithheld: [
+    "Your key or credential may not read the GPUs' locations. The operator can grant you an auditor's credential.",
+    '您的密钥或凭证无权读取加速卡的位置。运营方可以授予您审计方凭证。',
+    '您的金鑰或憑證無權讀取加速卡的位置。營運方可以授予您稽核方憑證。',
+  ],
+  bundleWithheld: [
+    "A GPU's evidence bundle includes its location, which your key or credential may not read.",
+    '加速卡的证据包含有其位置，而您的密钥或凭证无权读取位置。',
+    '加速卡的證據包含有其位置，而您的金鑰或憑證無權讀取位置。',
+  ],
   noBeaconReceipt: [
     'No beacon receipt has been verified yet.',
     '尚无经核实的信标回执。',
     '尚無經核實的信標回執。',
   ],
 
-  'prospect.clear': ['No stop expected', '预计正常运行', '預計正常運作'],
+  'prospect.clear': ['Allowed to run', '允许运行', '允許執行'],
   'prospect.suspended': ['Suspended', '暂停', '暫停'],
   'prospect.unlicensed': ['Licence expired or denied', '许可到期或被拒', '許可到期或遭拒'],
   assumesRenewal: [
@@ -80,6 +91,91 @@ export const fleet = {
     'The chart assumes no new orders, and that you renew licences on time. This authority does not renew them automatically.',
     '假设没有新指令，且许可按时手动续期。此管理机构不会自动续期。',
     '假設沒有新指令，且許可按時手動續期。此管理機構不會自動續期。',
+  ],
+
+  'gate.title': ['Kernel gate', '内核准入控制', '核心准入控制'],
+  'gate.none': ['host reports no gate', '主机自报：无准入控制', '主機自報：無准入控制'],
+  'gate.open': [
+    'host reports an open gate',
+    '主机自报：准入控制已放开',
+    '主機自報：准入控制已放開',
+  ],
+  'gate.stale': [
+    "host reports that the gate's service is down",
+    '主机自报：准入控制服务未运行',
+    '主機自報：准入控制服務未執行',
+  ],
+  'gate.unknown': ['gate unknown', '准入控制状态未知', '准入控制狀態未知'],
+  'gate.closed': [
+    'host reports a closed gate',
+    '主机自报：准入控制正在拦截',
+    '主機自報：准入控制正在攔截',
+  ],
+  'gates.none': [
+    'For {0} {0:GPU|GPUs}, the host reports no kernel gate, so nothing blocks a job that is started directly.',
+    '{0} 张加速卡的主机自报没有内核准入控制，因此直接启动的作业不会被拦截。',
+    '{0} 張加速卡的主機自報沒有核心准入控制，因此直接啟動的作業不會被攔截。',
+  ],
+  'gates.open': [
+    'For {0} {0:GPU|GPUs}, the host reports an open kernel gate, which blocks nothing at present.',
+    '{0} 张加速卡的主机自报内核准入控制已放开，目前不拦截任何作业。',
+    '{0} 張加速卡的主機自報核心准入控制已放開，目前不攔截任何作業。',
+  ],
+  'gates.stale': [
+    "For {0} {0:GPU|GPUs}, the host reports that the kernel gate's service is not running, so jobs may keep running.",
+    '{0} 张加速卡的主机自报内核准入控制的服务未在运行，作业可能继续运行。',
+    '{0} 張加速卡的主機自報核心准入控制的服務未在執行，作業可能繼續執行。',
+  ],
+  'gates.unknown': [
+    'For {0} {0:GPU|GPUs}, it is unknown whether a gate blocks jobs. The host is out of contact or has not reported its gate.',
+    '{0} 张加速卡是否有准入控制拦截作业尚不清楚：主机已失联，或未报告其准入控制。',
+    '{0} 張加速卡是否有准入控制攔截作業尚不清楚：主機已失聯，或未回報其准入控制。',
+  ],
+  'gates.closed': [
+    'For {0} {0:GPU|GPUs}, the host reports a closed kernel gate, which blocks jobs without a permit.',
+    '{0} 张加速卡的主机自报内核准入控制正在拦截未获准的作业。',
+    '{0} 張加速卡的主機自報核心准入控制正在攔截未獲准的作業。',
+  ],
+  hostReports: ['What the hosts report', '主机自报的情况', '主機自報的情況'],
+  'useSince.some': [
+    'Use during the suspension: hosts report {0} busy GPU {0:hour|hours} since {1}.',
+    '暂停期间的使用：主机自报，自 {1} 起有 {0} 卡时处于忙碌状态。',
+    '暫停期間的使用：主機自報，自 {1} 起有 {0} 卡時處於忙碌狀態。',
+  ],
+  'useSince.none': [
+    'Use during the suspension: hosts report none since {0}.',
+    '暂停期间的使用：主机自报，自 {0} 起没有使用。',
+    '暫停期間的使用：主機自報，自 {0} 起沒有使用。',
+  ],
+  'useSince.coverage': [
+    'Their reports cover {0}% of that time.',
+    '主机的报告覆盖了这段时间的 {0}%。',
+    '主機的報告涵蓋了這段時間的 {0}%。',
+  ],
+  'useSince.others': [
+    'This includes {0} {0:GPU|GPUs} that the order does not suspend.',
+    '其中包含 {0} 张未被此指令暂停的加速卡。',
+    '其中包含 {0} 張未被此指令暫停的加速卡。',
+  ],
+  'useSince.unreported': [
+    'Use during the suspension is unknown. No host has reported utilisation for the time after {0}.',
+    '暂停期间是否有使用尚不清楚：没有主机报告 {0} 之后的利用率。',
+    '暫停期間是否有使用尚不清楚：沒有主機回報 {0} 之後的使用率。',
+  ],
+  'useSince.notCollected': [
+    'Use during the suspension is unknown, because the owner has not turned on the collection of usage.',
+    '暂停期间是否有使用尚不清楚：所有者未开启用量收集。',
+    '暫停期間是否有使用尚不清楚：所有者未開啟用量收集。',
+  ],
+  'useSince.denied': [
+    "Your key or credential has no permission to see use during the suspension. The operator can grant you an auditor's credential.",
+    '您的密钥或凭证无权查看暂停期间的使用情况。运营方可以授予您审计方凭证。',
+    '您的金鑰或憑證無權檢視暫停期間的使用情況。營運方可以授予您稽核方憑證。',
+  ],
+  'useSince.failed': [
+    'Use during the suspension is unknown. {0}',
+    '暂停期间是否有使用尚不清楚。{0}',
+    '暫停期間是否有使用尚不清楚。{0}',
   ],
 
   fleetProblems: ['Problems', '待处理的问题', '待處理的問題'],
@@ -114,9 +210,9 @@ export const fleet = {
     '原因見該加速卡的頁面，後續變化可用 `daymark why HOST/GPU` 檢視。',
   ],
   'problem.denialStop': [
-    'A denial stops {0} {0:GPU|GPUs} after the notice period, even with a valid licence.',
-    '{0} 张加速卡被拒发许可，通知期满后即使许可仍有效也会停止。',
-    '{0} 張加速卡遭拒發許可，通知期滿後即使許可仍有效也會停止。',
+    'After the notice period, a denial forbids {0} {0:GPU|GPUs} to run, even with a valid licence.',
+    '{0} 张加速卡被拒发许可，通知期满后即使许可仍有效也不得运行。',
+    '{0} 張加速卡遭拒發許可，通知期滿後即使許可仍有效也不得執行。',
   ],
   'fix.denialStop': [
     'The operator cannot end a denial. To end it early, the parties that may resume GPUs must sign a restoration. Propose it with `daymark chip restore`.',

@@ -34,54 +34,69 @@ export const sentences = {
   loading: ['Loading and verifying…', '正在读取并核实…', '正在讀取並核實…'],
 
   'fleet.fine': [
-    'No GPU is stopped, and no stop has been announced.',
-    '没有加速卡被停止，也没有已公布的停止安排。',
-    '沒有加速卡被停止，也沒有已公布的停止安排。',
+    'No GPU is suspended, and no restriction has been announced.',
+    '没有加速卡被暂停，也没有已公布的限制。',
+    '沒有加速卡被暫停，也沒有已公布的限制。',
   ],
   'fleet.faulty': [
     "The server's proof is invalid for {0} {0:GPU|GPUs}.",
     '服务器为 {0} 张加速卡提供的证明无效。',
     '伺服器為 {0} 張加速卡提供的證明無效。',
   ],
-  'fleet.stopped': [
-    '{0} {0:GPU is|GPUs are} stopped.',
-    '{0} 张加速卡已停止。',
-    '{0} 張加速卡已停止。',
+  'fleet.suspended': [
+    '{0} {0:GPU is|GPUs are} suspended.',
+    '{0} 张加速卡已被暂停。',
+    '{0} 張加速卡已被暫停。',
+  ],
+  'fleet.lapsed': [
+    'The {0:licence|licences} of {0} {0:GPU has|GPUs have} lapsed or been denied.',
+    '{0} 张加速卡的许可已失效或被拒发。',
+    '{0} 張加速卡的許可已失效或遭拒發。',
   ],
   'fleet.waived': [
     '{0} {0:GPU has|GPUs have} a licence problem, but the charter waives the stop.',
     '{0} 张加速卡的许可有问题，但按章程不会因此停止。',
     '{0} 張加速卡的許可有問題，但按章程不會因此停止。',
   ],
-  'fleet.stopping': [
-    '{0} {0:GPU is|GPUs are} about to stop.',
-    '{0} 张加速卡即将停止。',
-    '{0} 張加速卡即將停止。',
+  'fleet.suspending': [
+    '{0} {0:GPU is|GPUs are} about to be suspended.',
+    '{0} 张加速卡即将被暂停。',
+    '{0} 張加速卡即將被暫停。',
+  ],
+  'fleet.lapsing': [
+    '{0} {0:GPU is|GPUs are} about to lose {0:its licence|their licences}.',
+    '{0} 张加速卡即将失去许可。',
+    '{0} 張加速卡即將失去許可。',
   ],
   'fleet.announced': [
-    'No GPU is stopped, but a change has been announced.',
-    '没有加速卡被停止，但有已公布的变更。',
-    '沒有加速卡被停止，但有已公布的變更。',
+    'No GPU is suspended, but a change has been announced.',
+    '没有加速卡被暂停，但有已公布的变更。',
+    '沒有加速卡被暫停，但有已公布的變更。',
   ],
   'fleet.unknown': [
-    'No order is stopping your GPUs, but {0} {0:is|are} out of contact or not checked.',
-    '没有指令停止您的加速卡，但有 {0} 张失联或尚未核实。',
-    '沒有指令停止您的加速卡，但有 {0} 張失聯或尚未核實。',
+    'No order suspends your GPUs, but {0} {0:is|are} out of contact or not checked.',
+    '没有指令暂停您的加速卡，但有 {0} 张失联或尚未核实。',
+    '沒有指令暫停您的加速卡，但有 {0} 張失聯或尚未核實。',
   ],
   'fleet.withheld': [
-    'No order is stopping your GPUs. Your key or credential has no permission to read their signed states.',
-    '没有指令停止您的加速卡。您的密钥或凭据无权读取其已签名的状态。',
-    '沒有指令停止您的加速卡。您的金鑰或憑證無權讀取其已簽章的狀態。',
+    'No order suspends your GPUs. Your key or credential has no permission to read their signed states.',
+    '没有指令暂停您的加速卡。您的密钥或凭据无权读取其已签名的状态。',
+    '沒有指令暫停您的加速卡。您的金鑰或憑證無權讀取其已簽章的狀態。',
   ],
   'fleet.unsure': [
-    'This page has not verified whether any of your GPUs are stopped.',
-    '本页尚未核实是否有加速卡被停止。',
-    '本頁尚未核實是否有加速卡被停止。',
+    'This page has not verified whether any of your GPUs are suspended.',
+    '本页尚未核实是否有加速卡被暂停。',
+    '本頁尚未核實是否有加速卡被暫停。',
   ],
   checkedSoFar: [
     'Checked in this browser: {0} of {1} GPUs and {2} log {2:entry|entries}.',
     '本浏览器已核对：{0}/{1} 张加速卡，{2} 个日志条目。',
     '本瀏覽器已核對：{0}/{1} 張加速卡，{2} 個日誌條目。',
+  ],
+  checkedWithoutStates: [
+    'Checked in this browser: the enrolments of {0} of {1} GPUs, and {2} log {2:entry|entries}.',
+    '本浏览器已核对：{0}/{1} 张加速卡的登记，{2} 个日志条目。',
+    '本瀏覽器已核對：{0}/{1} 張加速卡的登記，{2} 個日誌條目。',
   ],
   mapLabel: [
     'Map of the areas that are listed below.',

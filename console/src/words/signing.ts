@@ -255,9 +255,9 @@ export const signing = {
   'title.amend': ['Amend the charter', '修订章程', '修訂章程'],
   'title.license': ['Issue licences', '签发许可', '簽發許可'],
   'effect.suspend': [
-    'The GPUs stop working when the suspension takes effect, and work again by themselves when it ends. If the owner appeals, it ends at most {0} later, unless a quorum confirms it.',
-    '暂停生效后加速卡停止工作，期满自动恢复。所有者提出申诉后，暂停最迟在 {0}后结束，除非达到签名门限的签署方予以确认。',
-    '暫停生效後加速卡停止工作，期滿自動恢復。所有者提出申訴後，暫停最遲在 {0}後結束，除非達到簽章門檻的簽署方予以確認。',
+    'While the suspension is in effect, the GPUs get no permit to run jobs. Jobs are blocked only where the host runs a gate. The suspension ends by itself. If the owner appeals, it ends at most {0} later, unless a quorum confirms it.',
+    '暂停期间，加速卡不准运行作业，但只有运行准入控制的主机才会拦截作业。暂停期满自动结束。所有者提出申诉后，暂停最迟在 {0}后结束，除非达到签名门限的签署方予以确认。',
+    '暫停期間，加速卡不准執行作業，但只有執行准入控制的主機才會攔截作業。暫停期滿自動結束。所有者提出申訴後，暫停最遲在 {0}後結束，除非達到簽章門檻的簽署方予以確認。',
   ],
   'effect.confirmation': [
     "This rejects the owner's appeal. The suspension lasts until its original end.",
@@ -271,8 +271,8 @@ export const signing = {
   ],
   'effect.restoration': [
     'This ends denials early, or cancels those that have not started. It does not lift any suspension.',
-    '提前结束拒发许可造成的停止，或撤销尚未生效的拒发决定。此指令不解除任何暂停。',
-    '提前結束拒發許可造成的停止，或撤銷尚未生效的拒發決定。此指令不解除任何暫停。',
+    '提前结束拒发许可，或撤销尚未生效的拒发决定。此指令不解除任何暂停。',
+    '提前結束拒發許可，或撤銷尚未生效的拒發決定。此指令不解除任何暫停。',
   ],
   'effect.release': [
     'The GPUs leave the charter permanently. No order or licence can restrict them afterwards.',

@@ -52,8 +52,10 @@ export const terms = {
   'standing.released': ['released', '已解除治理', '已解除治理'],
 
   'concern.faulty': ['Invalid proof', '证明无效', '證明無效'],
-  'concern.stopped': ['Stopped', '已停止', '已停止'],
-  'concern.stopping': ['About to stop', '即将停止', '即將停止'],
+  'concern.suspended': ['Suspended', '已暂停', '已暫停'],
+  'concern.lapsed': ['Licence lapsed or denied', '许可失效或被拒', '許可失效或遭拒'],
+  'concern.suspending': ['Suspension announced', '即将暂停', '即將暫停'],
+  'concern.lapsing': ['About to lose licence', '即将失去许可', '即將失去許可'],
   'concern.waived': ['Licence problem, no stop', '许可有问题，不会停止', '許可有問題，不會停止'],
   'concern.restricting': ['Licence terms pending', '许可条款即将生效', '許可條款即將生效'],
   'concern.silent': ['No contact for over 6 h', '失联超过 6 小时', '失聯超過 6 小時'],
@@ -71,6 +73,11 @@ export const terms = {
   'fence.stale': ['too few recent round-trip measurements', '近期测距次数不足', '近期測距次數不足'],
 
   'verdict.verified': ['Verified under your charter', '已按您的章程核实', '已按您的章程核實'],
+  'verdict.signatures': [
+    'Signatures verified under your charter',
+    '签名已按您的章程核实',
+    '簽章已按您的章程核實',
+  ],
   'verdict.consistent': [
     'Consistent, but not checked against a trusted charter',
     '内容一致，但未对照受信任的章程核实',
