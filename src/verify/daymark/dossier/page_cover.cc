@@ -42,8 +42,12 @@ std::string parties_html(const Dossier& dossier) {
                              : in_every_language(to_words(dossier.max_age));
   const Translated time =
       phrase::age_form.format_all(evidence::minute_in_words(dossier.as_of), age);
-  const std::string place =
-      dossier.place.empty() ? "" : row(phrase::location_label, escape(dossier.place));
+  std::string place;
+  for (const PlaceClaim& claim : dossier.place_claims)
+    place += (place.empty() ? "" : translated_html(phrase::group_separator)) +
+             translated_html(claim.text);
+  if (place.empty()) place = escape(dossier.place);
+  if (!place.empty()) place = row(phrase::location_label, place);
   return "<dl>" + row(phrase::submitter_label, escape(dossier.submitter)) +
          row(phrase::recipient_label, escape(dossier.recipient)) +
          row(phrase::subject_label, translated_html(subject_in_words(dossier))) + place +

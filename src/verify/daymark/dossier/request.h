@@ -1,4 +1,4 @@
-// The path from a user's options and a folder of evidence to a dossier's page, and back from a page
+// The path from a user's options and the evidence to a dossier's page, and back from a page
 // to its options. The command and the console share it, and it uses no file system or clock.
 //
 //   DAYMARK_TRY(const Dossier dossier, make_dossier(request, folder, data));
@@ -75,9 +75,9 @@ struct PageCheck {
   /// `request.trust`, which the page's author chose.
   bool is_same = false;
   Request request;                   ///< Files that are missing or changed have no content.
-  std::vector<std::string> missing;  ///< Files that the page names and the folder lacks.
+  std::vector<std::string> missing;  ///< Files that the page names but that were not received.
   std::vector<std::string> changed;  ///< Files that have the page's name but another content.
-  std::vector<std::string> unused;   ///< Files of the folder that the page does not name.
+  std::vector<std::string> unused;   ///< Received files that the page does not name.
   /// What the files really show, and its page. Both are empty if a file is missing or changed.
   std::optional<Dossier> dossier;
   std::string page;
