@@ -132,6 +132,22 @@ Result<void> read_resources(const json& list, ModelStatement& out) {
 
 }  // namespace
 
+bool is_plain_path(std::string_view name) {
+  constexpr std::size_t name_max = 4096;
+  if (name == ".") return true;
+  if (name.empty() || name.size() > name_max) return false;
+  for (const char c : name) {
+    if (c == '\0' || c == '\n' || c == '\r') return false;
+  }
+  while (true) {
+    const std::size_t slash = name.find('/');
+    const std::string_view part = name.substr(0, slash);
+    if (part.empty() || part == "." || part == "..") return false;
+    if (slash == std::string_view::npos) return true;
+    name.remove_prefix(slash + 1);
+  }
+}
+
 std::string model_key_hint(const VerifyingKey& key) {
   return to_hex(crypto::sha256(bytes_of(key.pem())));
 }

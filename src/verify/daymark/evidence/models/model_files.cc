@@ -31,22 +31,6 @@ Outcome<ModelFile> model_file_at(const std::string& path, std::string name) {
   return model_file_of(status, std::move(name));
 }
 
-bool is_plain_path(std::string_view name) {
-  constexpr std::size_t name_max = 4096;
-  if (name == ".") return true;
-  if (name.empty() || name.size() > name_max) return false;
-  for (const char c : name) {
-    if (c == '\0' || c == '\n' || c == '\r') return false;
-  }
-  while (true) {
-    const std::size_t slash = name.find('/');
-    const std::string_view part = name.substr(0, slash);
-    if (part.empty() || part == "." || part == "..") return false;
-    if (slash == std::string_view::npos) return true;
-    name.remove_prefix(slash + 1);
-  }
-}
-
 bool is_left_out(std::string_view name, std::span<const std::string> ignored) {
   return std::ranges::any_of(ignored,
                              [name](const std::string& one) { return is_at_or_below(name, one); });
