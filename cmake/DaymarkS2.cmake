@@ -12,18 +12,11 @@ endif()
 
 set(DAYMARK_S2_DEPENDENCY absl)
 find_package(absl REQUIRED)
-include(${PROJECT_SOURCE_DIR}/packaging/release/libraries/s2_sources.cmake)
-list(TRANSFORM s2 REPLACE ".+" "${DAYMARK_S2_SOURCE}/src/s2/\\0.cc")
-add_library(daymark_s2 STATIC ${s2})
+include(${CMAKE_CURRENT_LIST_DIR}/DaymarkS2Unity.cmake)
+add_library(daymark_s2 STATIC)
+daymark_add_s2_sources(daymark_s2 ${DAYMARK_S2_SOURCE})
 add_library(S2::s2 ALIAS daymark_s2)
 set_target_properties(daymark_s2 PROPERTIES EXPORT_NAME s2 CXX_STANDARD 17)
-# One translation unit compiles fastest. Several files define constants of the same name, so each file's get a suffix.
-set_target_properties(daymark_s2 PROPERTIES UNITY_BUILD ON UNITY_BUILD_BATCH_SIZE 0 UNITY_BUILD_UNIQUE_ID DAYMARK_FILE
-  UNITY_BUILD_CODE_BEFORE_INCLUDE [[
-#define DAYMARK_PASTE(name, file) name##file
-#define DAYMARK_SUFFIXED(name, file) DAYMARK_PASTE(name, file)
-#define kCurrentLosslessEncodingVersionNumber DAYMARK_SUFFIXED(lossless_, DAYMARK_FILE)
-#define kCurrentCompressedEncodingVersionNumber DAYMARK_SUFFIXED(compressed_, DAYMARK_FILE)]])
 target_include_directories(daymark_s2 SYSTEM PUBLIC $<BUILD_INTERFACE:${DAYMARK_S2_SOURCE}/src>)
 target_compile_definitions(daymark_s2 PRIVATE NDEBUG)
 target_compile_options(daymark_s2 PRIVATE -w $<$<CONFIG:Debug>:-O1>)

@@ -28,12 +28,16 @@ target_compile_options(sodium PRIVATE -O3 -w)
 add_executable(core)
 set_target_properties(core PROPERTIES SUFFIX .wasm UNITY_BUILD ON UNITY_BUILD_MODE GROUP)
 
-# sources(FOLDER [APART] NAME…): these sources of a folder, as one unit unless APART. A name may be a pattern.
+# sources(FOLDER [APART] NAME… [EXCEPT NAME…]): these sources of a folder, as one unit unless APART. A name may be a pattern.
+# The linker drops the functions that the console does not call, and these may use what WASI lacks.
 function(sources folder)
-  cmake_parse_arguments(A APART "" "" ${ARGN})
+  cmake_parse_arguments(A APART "" EXCEPT ${ARGN})
   list(TRANSFORM A_UNPARSED_ARGUMENTS REPLACE ".+" "${root}/${folder}/\\0.cc")
   file(GLOB files CONFIGURE_DEPENDS ${A_UNPARSED_ARGUMENTS})
   list(FILTER files EXCLUDE REGEX "_test(ing)?\\.cc$")
+  foreach(name IN LISTS A_EXCEPT)
+    list(REMOVE_ITEM files ${root}/${folder}/${name}.cc)
+  endforeach()
   target_sources(core PRIVATE ${files})
   if(NOT A_APART)
     string(MAKE_C_IDENTIFIER ${folder} group)
@@ -50,15 +54,15 @@ sources(src/host/daymark/crypto hash_host host seal)
 sources(src/host/daymark/cbor encode show)
 sources(src/host/daymark/tlog note_writer tiles tree)
 sources(src/host/daymark/order charter_print check check_log check_order check_second describe describe_json draft finding
-  finding_file lapse leaf_file named order_file phrases powers reviewed_signing signed_file signer_sets voucher)
+  finding_file lapse leaf_file named order_file outside_control phrases powers reviewed_signing signed_file signer_sets voucher)
 sources(src/host/daymark/ranging receipt_verifier)
-sources(src/verify/daymark/evidence basis basis_text verdict pki/certificate pki/der pki/ocsp pki/pem pki/revocation nvidia/allowed nvidia/appraisal
-  nvidia/chain nvidia/comparison nvidia/device_identity nvidia/device_words nvidia/known_parts nvidia/manifest nvidia/nvidia
-  nvidia/nvidia_root nvidia/opaque_data nvidia/part_values nvidia/reference nvidia/rim_verifier nvidia/signed_message
-  nvidia/spdm_record nvidia/spdm_report nvidia/device_corim nvidia/rim pki/ecdsa tokens/cbor_tree tokens/corim_signed)
+sources(src/verify/daymark/evidence * governor/* nvidia/* pki/* tokens/*)
+sources(src/verify/daymark/evidence/tpm *)
 sources(src/verify/daymark/bundle *)
 sources(src/fleet/daymark/monitor head_book)
 sources(console/core *)
+include(dossier.cmake)
+include(geo.cmake)
 include(signing.cmake)
 include(stocktake.cmake)
 include(usage.cmake)

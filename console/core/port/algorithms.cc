@@ -1,4 +1,4 @@
-// stocktake.cmake redirects two functions of libcrypto to this file.
+// stocktake.cmake redirects three functions of libcrypto to this file.
 #include "algorithms.h"
 
 #include <openssl/x509.h>
@@ -45,6 +45,7 @@ std::string take_missing_algorithm() {
 extern "C" {
 
 decltype(d2i_X509) __real_d2i_X509;
+decltype(d2i_PUBKEY) __real_d2i_PUBKEY;
 decltype(i2d_PUBKEY) __real_i2d_PUBKEY;
 int evp_pkey_copy_downgraded(EVP_PKEY** copy, const EVP_PKEY* key);
 
@@ -56,6 +57,19 @@ X509* __wrap_d2i_X509(X509** reused, const unsigned char** in, long size) {
     missing_algorithm = fmt::format("{}, {}", OBJ_nid2sn(algorithm), subject.data());
   }
   return out;
+}
+
+/// Daymark verifies Ed25519 with libsodium, and needs libcrypto only to accept the key. An empty
+/// object stands for it, with which every operation of libcrypto fails.
+EVP_PKEY* __wrap_d2i_PUBKEY(EVP_PKEY** reused, const unsigned char** in, long size) {
+  // RFC 8410, section 4.
+  constexpr auto head = std::to_array<unsigned char>(
+      {0x30, 0x2a, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x70, 0x03, 0x21, 0x00});
+  constexpr long ed25519_size = head.size() + 32;
+  if (size != ed25519_size || !std::equal(head.begin(), head.end(), *in))
+    return __real_d2i_PUBKEY(reused, in, size);
+  *in += size;
+  return EVP_PKEY_new();
 }
 
 /// The providers' encoders are removed, so keys are written by OpenSSL's older, smaller code.

@@ -1,4 +1,4 @@
-# The sources of S2 0.10.0 that belong to the headers which Daymark includes, directly or not. cmake/DaymarkS2.cmake uses them too.
+# The sources of S2 0.10.0 that belong to the headers which Daymark includes, directly or not. cmake/DaymarkS2Unity.cmake uses them too.
 set(s2 encoded_s2cell_id_vector encoded_s2point_vector encoded_string_vector id_set_lexicon mutable_s2shape_index r2rect s1angle
   s1chord_angle s1interval s2boolean_operation s2builder s2builder_graph s2builderutil_s2polygon_layer s2builderutil_s2polyline_layer
   s2builderutil_s2polyline_vector_layer s2builderutil_snap_functions s2cap s2cell s2cell_id s2cell_union s2centroids

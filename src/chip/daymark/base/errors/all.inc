@@ -14,9 +14,7 @@
 #include "daymark/base/errors/catalog.def"
 #endif
 #include "daymark/base/errors/evidence.def"
-#ifndef __wasi__
 #include "daymark/base/errors/locate.def"
-#endif
 #include "daymark/base/errors/usage.def"
 #include "daymark/base/errors/accounting.def"
 #include "daymark/base/errors/bundle.def"
@@ -43,11 +41,11 @@
 #include "daymark/base/errors/workbook.def"
 #include "daymark/base/errors/stocktake.def"
 #include "daymark/base/errors/census.def"
-#ifndef __wasi__
 #include "daymark/base/errors/compute.def"
 #include "daymark/base/errors/dossier.def"
 #include "daymark/base/errors/inspection.def"
 #include "daymark/base/errors/egress.def"
+#ifndef __wasi__
 #include "daymark/base/errors/bpf.def"
 #include "daymark/base/errors/admission.def"
 #include "daymark/base/errors/enforce.def"
@@ -64,8 +62,8 @@
 #include "daymark/base/errors/threats.def"
 #endif
 #include "daymark/base/errors/ascend.def"
-#ifndef __wasi__
 #include "daymark/base/errors/measurements.def"
+#ifndef __wasi__
 #include "daymark/base/errors/redfish.def"
 #include "daymark/base/errors/charter.def"
 #endif

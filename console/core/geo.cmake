@@ -1,0 +1,15 @@
+# Locations and borders, with S2 and the part of Abseil that it needs. port/absl and port/glog replace their threads and their logging.
+sources(src/verify/daymark/geo *)
+sources(src/verify/daymark/locate estimate fence_inputs verdict verdict_text)
+sources(src/verify/daymark/locate/gpu *)
+
+include(${root}/cmake/DaymarkS2Unity.cmake)
+set(abseil container/internal/raw_hash_set hash/internal/city hash/internal/hash hash/internal/low_level_hash)
+list(TRANSFORM abseil REPLACE ".+" "${root}/build/abseil/absl/\\0.cc")
+add_library(s2 OBJECT ${abseil})
+set_source_files_properties(${abseil} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+daymark_add_s2_sources(s2 ${root}/build/s2geometry)
+target_include_directories(s2 SYSTEM PUBLIC port ${root}/build/s2geometry/src ${root}/build/abseil ${openssl}/include)
+target_compile_definitions(s2 PUBLIC S2_USE_GLOG)
+target_compile_options(s2 PRIVATE -std=c++20 -Oz -flto -fno-exceptions -fno-rtti -fno-c++-static-destructors -fno-threadsafe-statics -w)
+target_link_libraries(core PRIVATE s2)
