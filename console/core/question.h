@@ -76,6 +76,8 @@ struct NamedAnswer {
   Answer* answer;
 };
 
+[[nodiscard]] std::vector<NamedAnswer> dossier_answers();
+[[nodiscard]] std::vector<NamedAnswer> file_answers();
 [[nodiscard]] std::vector<NamedAnswer> signing_answers();
 [[nodiscard]] std::vector<NamedAnswer> stocktake_answers();
 [[nodiscard]] std::vector<NamedAnswer> usage_answers();

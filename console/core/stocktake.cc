@@ -4,17 +4,16 @@
 #include <ranges>
 #include <set>
 
+#include "given.h"
 #include "platform.h"
 #include "port/algorithms.h"
-#include "question.h"
+#include "port/files.h"
 #include "stocktake/phrases.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/catalog/phrasebook.h"
+#include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
-#include "daymark/inventory/list/list_input.h"
-#include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/compare_input.h"
 #include "daymark/inventory/stocktake/compute_result.h"
@@ -23,55 +22,15 @@
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/totals.h"
 #include "daymark/inventory/stocktake/working_paper.h"
+#include "daymark/locate/fence_inputs.h"
 #include "daymark/net/endpoint.h"
 
 namespace daymark::console {
 
 namespace {
 
-constexpr std::size_t given_files_max = 1'000'000;
-
-struct GivenFile {
-  std::string name;
-  ByteView content;
-};
-
-/// The last comparison, so that its record and working paper need no second verification.
-struct Compared {
-  stocktake::StocktakeResult result;
-  std::vector<Byte> record;
-};
-
-std::optional<Compared> last_compared;
-
-/// Reads [name, content].
-Result<GivenFile> read_given_file(Question& question) {
-  DAYMARK_CHECK(question.in.enter_array_of(2));
-  DAYMARK_TRY(const std::string_view name, question.text());
-  DAYMARK_TRY(const ByteView content, question.in.read_bytes(0, stocktake::record_size_max));
-  return GivenFile{std::string(name), content};
-}
-
-Result<std::vector<std::string>> read_given_texts(Question& question) {
-  DAYMARK_TRY(const std::size_t count, question.in.enter_array(given_files_max));
-  std::vector<std::string> out(count);
-  for (std::string& text : out) {
-    DAYMARK_TRY(text, question.text());
-  }
-  return out;
-}
-
-Outcome<stocktake::InventoryList> read_given_inventory(Question& question) {
-  DAYMARK_TRY(const GivenFile file, read_given_file(question));
-  census::ReadOptions options;
-  DAYMARK_TRY(const std::vector<std::string> columns, read_given_texts(question));
-  for (const std::string& column : columns)
-    DAYMARK_CHECK(census::add_column_name(column, options));
-  DAYMARK_TRY(options.sheets, read_given_texts(question));
-  DAYMARK_TRY(options.encoding, question.text());
-  DAYMARK_TRY(options.every_line, question.in.read_bool());
-  return stocktake::parse_inventory_list(text_of(file.content), file.name, options);
-}
+/// The last comparison, so that its working paper needs no second verification.
+std::optional<stocktake::StocktakeResult> last_compared;
 
 Outcome<Json> read_inventory(Session& /*session*/, Question& question) {
   DAYMARK_TRY(const stocktake::InventoryList inventory, read_given_inventory(question));
@@ -159,6 +118,7 @@ struct GivenStocktake {
     if (role == "list") options.lists.push_back(file.name);
     if (role == "answer") answers.insert(file.name);
     if (role == "before") options.before = file.name;
+    if (role == "beacon") options.trust.push_back(file.name);
     if (role == "tpm-key") options.tpm_keys.push_back(file.name);
     if (role == "tpm-authorities") options.tpm_authorities = file.name;
     if (role == "ascend-root") options.ascend_root = file.name;
@@ -191,6 +151,23 @@ struct GivenStocktake {
   }
 };
 
+/// Reads the values of --country, --not-country and --max-age.
+Outcome<stocktake::ReaderChoices> read_given_countries(Question& question) {
+  stocktake::ReaderChoices out;
+  locate::ZoneSpec zone;
+  DAYMARK_TRY(zone.included.countries, read_given_texts(question));
+  DAYMARK_TRY(zone.excluded.countries, read_given_texts(question));
+  DAYMARK_TRY(const std::string_view max_age, question.text());
+  DAYMARK_TRY(out.query.max_age, about(parse_duration(max_age), "--max-age"));
+  DAYMARK_TRY(geo::PlaceNames names, shipped_place_names());
+  out.place_names = std::make_shared<const geo::PlaceNames>(std::move(names));
+  if (zone.included.countries.empty() && zone.excluded.countries.empty()) return out;
+  DAYMARK_TRY(const geo::Borders borders,
+              geo::load_borders(std::string(shipped_directory) + "/borders/countries.txt"));
+  DAYMARK_TRY(out.query.zone, locate::build_zone(zone, borders));
+  return out;
+}
+
 Outcome<Json> judge_stocktake(Session& /*session*/, Question& question) {
   last_compared.reset();
   GivenStocktake given;
@@ -202,6 +179,7 @@ Outcome<Json> judge_stocktake(Session& /*session*/, Question& question) {
     given.add(role, file);
   }
   DAYMARK_TRY(const UnixMillis now, question.time());
+  DAYMARK_TRY(given.options.reader, read_given_countries(question));
   DAYMARK_TRY(stocktake::StocktakeInput input, given.open());
   auto compared = stocktake::compare_input(input, given.options, std::cref(given), now);
   if (const std::string missing = take_missing_algorithm(); !missing.empty())
@@ -217,17 +195,9 @@ Outcome<Json> judge_stocktake(Session& /*session*/, Question& question) {
   for (const stocktake::GpuResult& one : result.accelerators)
     strengths.push_back(name_of(stocktake::basis_of(one).strength()));
   Json out{{"json", to_json(result, question.language)}, {"strengths", strengths}};
-  last_compared = {std::move(result), print_record(record)};
+  memory_files()["out/record"] = print_record(record);
+  last_compared = std::move(result);
   return out;
-}
-
-/// A record is returned in pieces, because it can be longer than JavaScript's longest string.
-Outcome<Json> stocktake_record(Session& /*session*/, Question& question) {
-  constexpr std::size_t piece_size = 1U << 18U;
-  if (!last_compared) return refuse(errc::usage_wrong, "");
-  const ByteView record = last_compared->record;
-  DAYMARK_TRY(const std::size_t offset, question.in.read_unsigned_up_to(record.size()));
-  return Json(to_hex(record.subspan(offset) | std::views::take(piece_size)));
 }
 
 Outcome<Json> working_paper(Session& /*session*/, Question& question) {
@@ -239,50 +209,7 @@ Outcome<Json> working_paper(Session& /*session*/, Question& question) {
     DAYMARK_TRY(const std::uint64_t hundredths, question.in.read_unsigned_up_to(9999));
     *percent = static_cast<double>(hundredths) / 100;
   }
-  return Json(render_page(last_compared->result, paper, question.language));
-}
-
-/// Returns the program's whole message, which names the file and the line.
-Json detailed_refusal(Failure failure, Language language) {
-  namespace text = cli::stocktake_phrase;
-  namespace list = census::list_phrase;
-  static constexpr auto details = std::to_array<Phrase>({text::in_sheet,
-                                                         text::quoted_cell_no_closing,
-                                                         text::line_cells_but_header,
-                                                         text::no_column_with_hint,
-                                                         text::no_column,
-                                                         text::sheets,
-                                                         text::columns,
-                                                         text::two_lines,
-                                                         text::line_column,
-                                                         text::json_syntax,
-                                                         text::gpus_listed_without_serial,
-                                                         text::line_names_no_serial,
-                                                         text::line,
-                                                         text::line_alone,
-                                                         text::file_is_empty,
-                                                         text::table_no_row,
-                                                         text::expected_latitude_longitude_such,
-                                                         text::expected_ip_address_port,
-                                                         text::expected_name_lat_lon,
-                                                         text::expected_radius_in_whole,
-                                                         text::values_too_long_256,
-                                                         list::input_only_machines,
-                                                         list::input_no_rows,
-                                                         list::input_all_rows_skipped,
-                                                         list::netbox_devices_only,
-                                                         text::two_clauses,
-                                                         text::labelled});
-  failure.detail = catalog::Phrasebook(details, language).translate(failure.detail);
-  return {{"refused",
-           {{"name", entry_of(failure.error.code).name}, {"text", describe(failure, language)}}}};
-}
-
-template <Answer Work>
-Outcome<Json> with_details(Session& session, Question& question) {
-  Outcome<Json> out = Work(session, question);
-  if (!out) return detailed_refusal(out.error(), question.language);
-  return out;
+  return Json(render_page(*last_compared, paper, question.language));
 }
 
 }  // namespace
@@ -292,7 +219,6 @@ std::vector<NamedAnswer> stocktake_answers() {
           {"createStocktake", with_details<create_stocktake>},
           {"stocktakeFileKind", with_details<stocktake_file_kind>},
           {"judgeStocktake", with_details<judge_stocktake>},
-          {"stocktakeRecord", stocktake_record},
           {"workingPaper", working_paper}};
 }
 

@@ -4,6 +4,11 @@ declare module 'built/core.gz' {
   export default base64;
 }
 
+declare module 'built/data.gz' {
+  const base64: string;
+  export default base64;
+}
+
 declare module 'built/worker.txt' {
   const source: string;
   export default source;

@@ -12,6 +12,7 @@ import './style/base.css';
 import './style/parts.css';
 import './style/fleet.css';
 import './style/stocktake.css';
+import './style/dossier.css';
 import './style/usage.css';
 import { language, say } from './words/language';
 

@@ -211,7 +211,7 @@ export function Page({
         {isOpen ? <View key={route.path} subject={route.subject} /> : <SignedOut screen={name} />}
       </main>
       <footer>
-        {name !== 'stocktake' && <Legend />}
+        {name !== 'stocktake' && name !== 'dossier' && <Legend />}
         <p>{say(isSaved ? 'savedForm' : 'servedForm')}</p>
       </footer>
     </>

@@ -1,9 +1,9 @@
 // The saved page without any network.
 import assert from 'node:assert/strict';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { AuditFolder } from './audit';
-import { bring, go, inspect, nothingIsGreen, saved, sees, withBrowser } from './browser';
+import { bring, inspect, nothingIsGreen, saved, sees, withBrowser } from './browser';
 import { savedPage, scratchFolder, shipped } from './paths';
 
 test('offline: a bundle holds, and does not with one byte changed', () =>
@@ -44,7 +44,7 @@ test('offline: a bundle holds, and does not with one byte changed', () =>
     await sees(page, '核實證據包');
   }));
 
-test("offline: the program's stocktake and dossier are shown as unverified", () =>
+test("offline: the program's stocktake is shown as unverified", () =>
   withBrowser(async (open) => {
     const folder = new AuditFolder();
     folder.write('list.csv', 'Serial,Model\n1650000000001,H20\n1650000000002,<img src=x>\n');
@@ -59,19 +59,4 @@ test("offline: the program's stocktake and dossier are shown as unverified", () 
       (await saved(page, 'Save CSV')).toString(),
       /1650000000002,missing,"reported in the file/,
     );
-
-    await go(page, '#/dossier');
-    await bring(page, stocktake);
-    await sees(page, 'is not the JSON');
-    copyFileSync(shipped.bundle, `${folder.path}/chip.bundle`);
-    const dossier = folder.run(
-      `dossier --form h20-buyers --from . --out dossier.html --trust ${shipped.trust}`,
-    );
-    await bring(page, Buffer.from(dossier));
-    const [note] = (JSON.parse(dossier) as { notes: string[] }).notes;
-    assert.ok(note);
-    await sees(page, note);
-    await sees(page, /For 3 GPUs as of .*, 0 of \d+ checks are proved/);
-    await nothingIsGreen(page);
-    await inspect(page, 'dossier');
   }));

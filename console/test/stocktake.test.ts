@@ -103,6 +103,25 @@ async function verifyAnswers(page: Page) {
   await page.getByLabel('Search').fill('');
 }
 
+/** No beacon timed these answers, so no country is confirmed. */
+async function checkCountries(page: Page) {
+  const enter = async (text: string) => {
+    await page.getByLabel('Not in these countries').fill(text);
+    await page.getByLabel('Not in these countries').blur();
+  };
+  await page.getByText('Check the countries').click();
+  await enter('ZZ');
+  await page.getByRole('alert').getByText('ZZ').waitFor();
+  await enter('d:5，MO');
+  await add(page, 'Beacons that you trust', 'beacon.pub');
+  const json = folder.run(
+    'stocktake judge s.challenge node1.answer node2.answer --simulation-root maker.root.pem --not-country D:5,MO --trust beacon.pub',
+  );
+  await sees(page, (JSON.parse(json) as { summary: string }).summary);
+  await inspect(page, 'stocktake-countries');
+  await enter('');
+}
+
 async function printPaper(page: Page) {
   await page.getByLabel('Auditor').fill('Example Audit <img src=x>');
   assert.match((await saved(page, 'Save the working paper')).toString(), /Example Audit &lt;img/);
@@ -143,6 +162,7 @@ test('offline: an auditor runs a stocktake from a workbook, and prints the worki
 
     const page = await open(address, { offline: true });
     await verifyAnswers(page);
+    await checkCountries(page);
     await printPaper(page);
     folder.write('s.record', await saved(page, 'Save the record'));
     const { summary } = JSON.parse(

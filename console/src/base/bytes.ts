@@ -25,6 +25,15 @@ export function fromBase64(text: string): Bytes {
   return bytes;
 }
 
+/** Decodes the page's own base64 of gzip. The browser's decoders are much faster than a script's. */
+export async function unpack(packed: string): Promise<Bytes> {
+  const native = Uint8Array as { fromBase64?: (text: string) => Bytes };
+  const stream = new Response(native.fromBase64?.(packed) ?? fromBase64(packed)).body?.pipeThrough(
+    new DecompressionStream('gzip'),
+  );
+  return new Uint8Array(await new Response(stream).arrayBuffer());
+}
+
 /** A person's text file: UTF-8, or UTF-16 behind a byte-order mark as PowerShell writes it. */
 export function textOfFile(bytes: Bytes): string {
   const encodings: Record<string, string> = { '255,254': 'utf-16le', '254,255': 'utf-16be' };

@@ -1,6 +1,7 @@
 // What the core answers (console/core). Times are milliseconds since 1970, 0 where there is none.
 import type { Bytes } from '../base/bytes';
 import type { Item } from '../base/cbor';
+import type { DossierQuestions } from './dossier';
 import type { SigningQuestions } from './signing';
 import type { StocktakeQuestions } from './stocktake';
 import type { UsageQuestions } from './usage';
@@ -157,7 +158,8 @@ export interface Entry extends Partial<Refused> {
 }
 
 /** A `message` is an order with its proof, as GET /orders/HASH/message gives it. */
-export interface Questions extends SigningQuestions, StocktakeQuestions, UsageQuestions {
+export interface Questions
+  extends DossierQuestions, SigningQuestions, StocktakeQuestions, UsageQuestions {
   /** The JSON of `daymark verify bundle`, as text. */
   verifyBundle: [[bundle: Bytes, trust: Bytes | null], string];
   makeBundle: [

@@ -3,26 +3,17 @@ import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { test, type TestContext } from 'node:test';
 import { AuditFolder, encoded, workbook } from '../../test/audit';
+import { newCore, remadeDossier } from '../../test/core';
 import { program, source } from '../../test/paths';
 import { type Bytes, fromHex } from '../base/bytes';
-import { decode, encode, type Item } from '../base/cbor';
+import { decode, type Item } from '../base/cbor';
 import { hour, sleep } from '../base/time';
-import { instantiate } from './instance';
-import { type Answer, type Arguments, isRefused, type Question } from './questions';
-import type { Beacon, FileKind, NamedFile, Reading, Role } from './stocktake';
+import type { Beacon, Countries, FileKind, NamedFile, Reading, Role } from './stocktake';
 
-const core = instantiate(new WebAssembly.Module(readFileSync(source('build/wasm/core.wasm'))));
-
-function ask<Name extends Question>(name: Name, ...given: Arguments<Name>): Answer<Name> {
-  const answer: unknown = JSON.parse(core(encode([name, 'en', given])));
-  if (isRefused(answer))
-    throw Object.assign(new Error(answer.refused.text), { name: answer.refused.name });
-  return answer as Answer<Name>;
-}
-
+const ask = newCore();
 const errorOf = (json: string) => (JSON.parse(json) as { error?: { name: string } }).error?.name;
 
 class Audit extends AuditFolder {
@@ -45,7 +36,12 @@ class Audit extends AuditFolder {
     this.write('s.list', fromHex(list));
   }
 
-  judge(names: string[], options: [Role, string][], now = Date.now()) {
+  judge(
+    names: string[],
+    options: [Role, string][],
+    now = Date.now(),
+    countries: Countries = [[], [], '90d'],
+  ) {
     const roles = names.map((name): [Role, string] => [
       ask('stocktakeFileKind', this.file(name)) as FileKind,
       name,
@@ -54,17 +50,24 @@ class Audit extends AuditFolder {
       'judgeStocktake',
       [...roles, ...options].map(([role, name]) => [role, this.file(name)]),
       now,
+      ...countries,
     );
   }
 
   /** Compares the result, the working paper and the record, which is left in s.record. */
-  agree(names: string[], options: [Role, string][] = []): string {
+  agree(names: string[], options: [Role, string][] = [], countries?: Countries): string {
     const now = Math.ceil(Date.now() / 1000) * 1000;
     const isRecord = names.length === 1;
     const all: [Role, string][] = isRecord ? options : [['list', 's.list'], ...options];
-    const flags = all.map(([role, name]) => `--${role} ${name}`);
+    const flags = all.map(([role, name]) => `--${role === 'beacon' ? 'trust' : role} ${name}`);
+    if (countries) {
+      const [included, excluded, maxAge] = countries;
+      flags.push(
+        `--country ${included.join()} --not-country ${excluded.join()} --max-age ${maxAge}`,
+      );
+    }
     if (!isRecord) flags.push(`--as-of ${new Date(now).toISOString()}`);
-    const judged = () => this.judge([...names].reverse(), all, now);
+    const judged = () => this.judge([...names].reverse(), all, now, countries);
     const json = this.run(
       `stocktake judge ${[...names].sort().join(' ')} ${flags.join(' ')} --record p.record --page p.html --auditor <i> --tolerance 40`,
     );
@@ -76,7 +79,7 @@ class Audit extends AuditFolder {
     assert.equal((judged() as { json: string }).json, json);
     assert.equal(ask('workingPaper', '<i>', '', 9500, 4000), this.read('p.html').toString());
     let record = '';
-    for (let piece; (piece = ask('stocktakeRecord', record.length / 2));) record += piece;
+    for (let piece; (piece = ask('filePiece', 'out/record', record.length / 2));) record += piece;
     this.write('s.record', fromHex(record));
     assert.ok(this.read('s.record').equals(this.read('p.record')));
     return json;
@@ -234,6 +237,19 @@ test('stocktake: module and program agree on hosts, TPMs, GPUs, beacons and reco
     /"vouched": 1.*"present": 2.*"km_most":\d.*"stocktake_ek_trusted"/s,
   );
   assert.match(audit.agree(['s.record'], [root]), /"known_tpms": 1/);
+  const beacon: [Role, string] = ['beacon', 'north.pub'];
+  assert.match(
+    audit.agree(['s.record'], [root, beacon], [['CN'], ['BR', 'AR'], '1d']),
+    /"region":"within [^"]*Brazil/,
+  );
+  assert.equal(audit.agree(['s.record'], [root], [['CN'], ['D:5'], '1d']), 'locate_zone_empty');
+  assert.match(
+    remadeDossier(
+      audit,
+      '--form chip-security-act --simulation-root maker.root.pem --trust north.pub --trust tpm.pub --location CN --not-country JP,KR',
+    ),
+    /not in Japan/,
+  );
   assert.equal(audit.agree(['s.record']), 'stocktake_rehearsal');
   assert.equal(audit.agree(files, [['before', 'gpus.csv']]), 'stocktake_before');
   audit.write('old.record', audit.read('s.record'));

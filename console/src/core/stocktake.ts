@@ -11,7 +11,8 @@ export const fileOptions = [
   'ascend-root',
   'simulation-root',
 ] as const;
-export type Role = FileKind | (typeof fileOptions)[number];
+/** A `beacon` is the public key of one that the user trusts. */
+export type Role = FileKind | 'beacon' | (typeof fileOptions)[number];
 
 /** A column is FACT=NAME, such as "serial=SN". An empty encoding is detected. */
 export type Reading = [
@@ -22,6 +23,9 @@ export type Reading = [
   everyLine: boolean,
 ];
 export type Beacon = [publicKey: NamedFile, location: string, address: string];
+
+/** The values of --country, --not-country and --max-age. */
+export type Countries = [included: string[], excluded: string[], maxAge: string];
 
 export interface Inventory {
   gpus: number;
@@ -41,13 +45,14 @@ export interface StocktakeQuestions {
     { challenge: string; list: string; otherSites: string[]; farSites: string[] },
   ];
   stocktakeFileKind: [[file: NamedFile], FileKind | 'other'];
-  /** File names must be unique. `json` is what `--json` prints, and `strengths` follows its GPUs. */
+  /**
+   * File names must be unique. `json` is what `--json` prints, and `strengths` follows its GPUs. The
+   * record is left in out/record.
+   */
   judgeStocktake: [
-    [files: [Role, NamedFile][], now: number],
+    [files: [Role, NamedFile][], now: number, ...Countries],
     { json: string; strengths: Strength[] } | { missingAlgorithm: string },
   ];
-  /** The next piece of the last judgement's record. It is empty at the end. */
-  stocktakeRecord: [[offset: number], string];
   /** The last judgement as HTML. The numbers are in hundredths of a percent. */
   workingPaper: [[auditor: string, audited: string, confidence: number, tolerance: number], string];
 }

@@ -1,17 +1,13 @@
 // Both verifiers beside the page's thread. The first message is the module, and the others are tasks.
-import { type Bytes, fromBase64 } from '../base/bytes';
+import { type Bytes, unpack } from '../base/bytes';
 import { type Instance, instantiate } from './instance';
 import { judgeBundle } from './verdicts';
 
 export type Task = { question: Bytes } | { bundle: Bytes; trust?: string; language: string };
 export type Reply = { json: string } | { error: string };
 
-/** The browser's own gzip needs a fraction of the processor time that a library does. */
 async function compile(packed: string): Promise<WebAssembly.Module> {
-  const stream = new Response(fromBase64(packed)).body?.pipeThrough(
-    new DecompressionStream('gzip'),
-  );
-  return new WebAssembly.Module(await new Response(stream).arrayBuffer());
+  return new WebAssembly.Module(await unpack(packed));
 }
 
 function serve(compiled: Promise<WebAssembly.Module>) {

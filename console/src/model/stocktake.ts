@@ -1,9 +1,10 @@
 // The files of a stocktake, and their verification in a worker of their own.
-import { type Bytes, concat, equal, fromHex, textOfFile } from '../base/bytes';
+import { type Bytes, equal, textOfFile } from '../base/bytes';
 import { flag, list, must, object, oneOf, optional, text } from '../base/shape';
 import type { NamedFile, Role, Strength } from '../core/stocktake';
 import { Verifier } from '../core/verifier';
 import { phrases, say } from '../words/language';
+import { putShippedData } from './core-files';
 
 export const findings = [
   'missing',
@@ -22,6 +23,7 @@ const judgement = object({
   as_of: text,
   rehearsal: flag,
   complete: flag,
+  passes: optional(flag),
   summary: optional(text),
   limits: list(text),
   accelerators: list(
@@ -35,6 +37,7 @@ const judgement = object({
       reason,
       about: optional(text),
       extra: optional(flag),
+      region: optional(text),
     }),
   ),
   hosts: list(object({ file: text, refused: flag, reason })),
@@ -54,8 +57,8 @@ export interface GivenFile {
 }
 
 /** The module has 2 GiB of memory, and holds several copies of the files. */
-const mebibytesMax = 256;
-const sizeMax = mebibytesMax << 20;
+export const mebibytesMax = 256;
+export const sizeMax = mebibytesMax << 20;
 
 /** A serial number as a result shows it: without spaces, hyphens and leading zeros. */
 export function normalSerial(written: string): string {
@@ -80,8 +83,24 @@ export function withFieldNames(message: string): string {
     .replace(/\bpass (?=(none in )?“)/gi, (word) => (word === 'Pass ' ? 'Use ' : 'use '));
 }
 
-function rethrowWithFieldNames(error: unknown): never {
-  if (error instanceof Error) error.message = withFieldNames(error.message);
+/** Splits a list of countries, groups or coordinates that was typed with any kind of comma. */
+export function countryList(typed: string): string[] {
+  return typed
+    .normalize('NFKC')
+    .split(/[,、]/)
+    .map((name) => name.trim())
+    .filter(Boolean);
+}
+
+/** A number of days as the program's options spell it. A text with a unit stays as it is. */
+export function daysText(typed: string): string {
+  return typed.normalize('NFKC').trim().replace(/^\d+$/, '$&d');
+}
+
+/** The directories of the core's files mean nothing to the user, so they are removed too. */
+export function rethrowWithFieldNames(error: unknown): never {
+  if (error instanceof Error)
+    error.message = withFieldNames(error.message.replace(/^(evidence|given\/\w+)\//, ''));
   throw error;
 }
 
@@ -167,7 +186,13 @@ export function nextStep(files: GivenFile[]): string | undefined {
   return missing && say(`audit.needs.${missing}`);
 }
 
-export async function judge(files: GivenFile[], verifier: Verifier): Promise<Judgement> {
+export const anywhere = { country: '', 'not-country': '', 'max-age': '90' };
+
+export async function judge(
+  files: GivenFile[],
+  place: typeof anywhere,
+  verifier: Verifier,
+): Promise<Judgement> {
   const report = files.find(({ role }) => role === 'report');
   if (report) return readReport([report.name, report.content]);
   const size = files.reduce((sum, { content }) => sum + content.length, 0);
@@ -178,8 +203,16 @@ export async function judge(files: GivenFile[], verifier: Verifier): Promise<Jud
     .flatMap<[Role, NamedFile]>(({ role, name, content }) =>
       role === 'unused' || role === 'report' ? [] : [[role, [name, content]]],
     );
+  await putShippedData(verifier);
   const answer = await verifier
-    .ask('judgeStocktake', given, Date.now())
+    .ask(
+      'judgeStocktake',
+      given,
+      Date.now(),
+      countryList(place.country),
+      countryList(place['not-country']),
+      daysText(place['max-age'] || anywhere['max-age']),
+    )
     .catch(rethrowWithFieldNames);
   if ('missingAlgorithm' in answer)
     throw new Error(say('audit.missingAlgorithm', answer.missingAlgorithm));
@@ -187,16 +220,6 @@ export async function judge(files: GivenFile[], verifier: Verifier): Promise<Jud
     ...judgement(JSON.parse(answer.json)),
     checked: { strengths: answer.strengths, verifier },
   };
-}
-
-export async function recordOf(verifier: Verifier): Promise<Bytes> {
-  const pieces = [];
-  for (let offset = 0; ;) {
-    const piece = fromHex(await verifier.ask('stocktakeRecord', offset));
-    if (piece.length === 0) return concat(...pieces);
-    pieces.push(piece);
-    offset += piece.length;
-  }
 }
 
 /** Returns a file name without an extension that Windows accepts. */

@@ -1,9 +1,9 @@
 // Saves the record, and saves or prints the working paper that the program would write.
-import { useLayoutEffect, useRef } from 'preact/hooks';
 import { must } from '../base/shape';
 import type { Verifier } from '../core/verifier';
-import { recordOf } from '../model/stocktake';
+import { takeFile } from '../model/core-files';
 import { Card, Field, Progress } from '../parts/blocks';
+import { EmbeddedPage } from '../parts/embedded-page';
 import { download } from '../parts/files';
 import { useLoaded, useTask } from '../parts/hooks';
 import { say } from '../words/language';
@@ -30,26 +30,6 @@ async function renderPaper(verifier: Verifier, settings: Settings) {
   return { html, settings };
 }
 
-/**
- * Replaces the screen in print. The core has escaped all names. The page's policy forbids frames and
- * a second <style>, but allows a constructed style sheet.
- */
-function PrintedPaper({ html }: { html: string }) {
-  const host = useRef<HTMLDivElement>(null);
-  useLayoutEffect(() => {
-    const root = host.current?.shadowRoot ?? host.current?.attachShadow({ mode: 'open' });
-    if (!root) return;
-    const [, style = '', body = ''] = html.split(/<\/?style>/);
-    const sheet = new CSSStyleSheet();
-    sheet.replaceSync(style.replace(/(:root|\bbody) ?\{/g, ':host {'));
-    root.adoptedStyleSheets = [sheet];
-    root.replaceChildren(
-      ...Array.from(new DOMParser().parseFromString(body, 'text/html').body.children),
-    );
-  }, [html]);
-  return <div class="working-paper" ref={host} />;
-}
-
 interface PaperProps {
   verifier: Verifier;
   stem: string;
@@ -61,7 +41,7 @@ export function WorkingPaper({ verifier, stem, settings, onSettings }: PaperProp
   const paper = useLoaded(() => renderPaper(verifier, settings), [verifier, settings]);
   const html = paper.value?.settings === settings ? paper.value.html : '';
   const saving = useTask();
-  const saveRecord = async () => download(`${stem}.record`, await recordOf(verifier));
+  const saveRecord = async () => download(`${stem}.record`, await takeFile(verifier, 'out/record'));
   return (
     <>
       <Card title={say('audit.paper')}>
@@ -87,7 +67,7 @@ export function WorkingPaper({ verifier, stem, settings, onSettings }: PaperProp
           <button onClick={() => saving.run(saveRecord)}>{say('audit.saveRecord')}</button>
         </div>
       </Card>
-      {html && <PrintedPaper html={html} />}
+      {html && <EmbeddedPage html={html} />}
     </>
   );
 }

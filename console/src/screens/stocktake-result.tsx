@@ -23,7 +23,10 @@ function standingLabel(standing: Row['standing'], isSimulation: boolean): string
   return say(isSimulation && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
 }
 
-function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] {
+function columnsOf(
+  label: (standing: Row['standing']) => string,
+  hasRegions: boolean,
+): Column<Row>[] {
   const toneOf = ({ standing, basis }: Row) => {
     if (basis?.by === 'gpu') return 'good';
     return ['present', 'vouched', 'unsigned'].includes(standing) ? 'plain' : 'warn';
@@ -32,6 +35,11 @@ function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] 
     withFieldNames(reason.text) +
     (about ? ` (${about})` : '') +
     (extra ? ` ${say('audit.extra')}` : '');
+  const region: Column<Row> = {
+    title: say('audit.region'),
+    text: (row) => row.region ?? '',
+    view: (row) => <span class="prose">{row.region}</span>,
+  };
   return [
     { title: say('serial'), text: ({ serial }) => serial },
     {
@@ -43,6 +51,7 @@ function columnsOf(label: (standing: Row['standing']) => string): Column<Row>[] 
     { title: say('level'), text: ({ level }) => level },
     { title: say('model'), text: ({ model }) => model },
     { title: say('host'), text: ({ hall, host }) => `${hall} ${host}`.trim() },
+    ...(hasRegions ? [region] : []),
     {
       title: say('reason'),
       text: reasonOf,
@@ -59,7 +68,10 @@ function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
   );
   const chipOf = ({ serial }: Row) => ids.get(normalSerial(serial)) ?? '';
   const label = (standing: Row['standing']) => standingLabel(standing, isSimulation);
-  const columns = columnsOf(label);
+  const columns = columnsOf(
+    label,
+    rows.some(({ region }) => region),
+  );
   const chip: Column<Row> = {
     title: say('chip'),
     text: chipOf,
@@ -98,7 +110,7 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
   return (
     <>
       <Headline
-        tone={of.complete && of.summary ? toneIfComplete : 'warn'}
+        tone={(of.passes ?? of.complete) && of.summary ? toneIfComplete : 'warn'}
         text={of.summary ?? say('outdatedReport')}
       >
         <p>

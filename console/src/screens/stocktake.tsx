@@ -4,6 +4,7 @@ import { fileOptions, type Role } from '../core/stocktake';
 import { Verifier } from '../core/verifier';
 import { isSaved } from '../model/access';
 import {
+  anywhere,
   fileStem,
   type GivenFile,
   judge,
@@ -12,7 +13,7 @@ import {
   openFiles,
   withFiles,
 } from '../model/stocktake';
-import { Badge, Card, Empty, Progress } from '../parts/blocks';
+import { Badge, Card, Empty, Field, Progress } from '../parts/blocks';
 import { FilesDrop } from '../parts/files';
 import { useKept, useTask } from '../parts/hooks';
 import { say } from '../words/language';
@@ -20,7 +21,7 @@ import { NewStocktake } from './stocktake-new';
 import { blankPaper, WorkingPaper } from './stocktake-paper';
 import { StocktakeResult } from './stocktake-result';
 
-const kept = { files: {}, paper: {} };
+const kept = { files: {}, paper: {}, place: {} };
 
 interface FileListProps {
   files: GivenFile[];
@@ -66,13 +67,13 @@ function FileList({ files, result, onFiles }: FileListProps) {
 }
 
 /** A change of the files ends the verification that is running, and hides its result. */
-function useJudgement(files: GivenFile[]) {
+function useJudgement(files: GivenFile[], place: typeof anywhere) {
   const task = useTask<Judgement>();
   useLayoutEffect(() => {
     const verifier = nextStep(files) ? undefined : new Verifier();
-    task.run(() => verifier && judge(files, verifier));
+    task.run(() => verifier && judge(files, place, verifier));
     return () => verifier?.close();
-  }, [files]);
+  }, [files, place]);
   return task;
 }
 
@@ -98,11 +99,44 @@ function OptionalFiles({
   );
 }
 
+interface PlaceProps {
+  place: typeof anywhere;
+  onPlace: (place: typeof anywhere) => void;
+  add: (files: File[], role: Role) => void;
+}
+
+/** A field takes effect when the user leaves it, because half a country code is an error. */
+function PlaceFields({ place, onPlace, add }: PlaceProps) {
+  const examples = { country: 'SG, MY', 'not-country': 'D:5, MO', 'max-age': anywhere['max-age'] };
+  return (
+    <details class="audit-options" open={place !== anywhere}>
+      <summary>{say('audit.countries')}</summary>
+      <p class="quiet">{say('audit.countriesHint')}</p>
+      <div class="audit-fields">
+        {(['country', 'not-country', 'max-age'] as const).map((name) => (
+          <Field key={name} label={say(`audit.${name}`)}>
+            <input
+              defaultValue={place[name]}
+              placeholder={examples[name]}
+              onChange={(event) => onPlace({ ...place, [name]: event.currentTarget.value })}
+            />
+          </Field>
+        ))}
+      </div>
+      <FilesDrop
+        label={say('audit.trustedBeacons')}
+        onFiles={(dropped) => add(dropped, 'beacon')}
+      />
+    </details>
+  );
+}
+
 export function StocktakeScreen() {
   const [files, setFiles] = useKept<GivenFile[]>(kept.files, []);
   const [paper, setPaper] = useKept(kept.paper, blankPaper);
   const opening = useTask();
-  const judging = useJudgement(files);
+  const [place, setPlace] = useKept(kept.place, anywhere);
+  const judging = useJudgement(files, place);
   const result = judging.value;
   const challenges = files.filter(({ role }) => role === 'challenge').length;
   const step = files.length > 0 && nextStep(files);
@@ -126,6 +160,7 @@ export function StocktakeScreen() {
             </p>
           )}
           <Progress of={opening.busy ? opening : judging} />
+          <PlaceFields place={place} onPlace={setPlace} add={add} />
           <OptionalFiles isOpen={judging.error?.name === 'stocktake_rehearsal'} add={add} />
         </Card>
       </div>

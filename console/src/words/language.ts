@@ -1,6 +1,7 @@
 // The page in English and both Chinese scripts.
 import { day, hour, minute } from '../base/time';
 import { consequences } from './consequences';
+import { dossier } from './dossier';
 import { fleet } from './fleet';
 import { labels } from './labels';
 import { sentences } from './sentences';
@@ -22,6 +23,7 @@ export const phrases = {
   ...signing,
   ...consequences,
   ...stocktake,
+  ...dossier,
   ...usage,
 };
 

@@ -1,4 +1,4 @@
-// The text of the Stocktake and Dossier screens.
+// The text of the Stocktake screen.
 export const stocktake = {
   dropSeveralHint: [
     'Drop files here, or choose them.',
@@ -173,6 +173,15 @@ export const stocktake = {
   'audit.record': ['Record', '盘点记录', '盤點紀錄'],
   'audit.report': ['Unverified result', '未经核实的结果', '未經核實的結果'],
   'audit.unused': ['Not used', '未使用', '未使用'],
+  'audit.countries': ['Check the countries', '核实所在国家或地区', '核實所在國家或地區'],
+  'audit.countriesHint': [
+    'Enter two-letter country codes, or groups from the export rules such as D:5. The challenge must have beacons, and only those whose keys you add here can confirm a country.',
+    '请填写两位字母的国家或地区代码，或出口管制规则中的国家组（如 D:5）。盘点请求必须包含信标，且只有在此添加了公钥的信标才能确认所在国家或地区。',
+    '請填寫兩個字母的國家或地區代碼，或出口管制規則中的國家組（如 D:5）。盤點請求必須包含信標，且只有在此加入了公鑰的信標才能確認所在國家或地區。',
+  ],
+  'audit.country': ['In these countries', '位于以下国家或地区', '位於以下國家或地區'],
+  'audit.trustedBeacons': ['Beacons that you trust', '您信任的信标', '您信任的信標'],
+  'audit.region': ['Region of the host', '主机所在区域', '主機所在區域'],
   'audit.options': [
     'Add an earlier stocktake, TPM keys or root certificates',
     '添加上次盘点、TPM 公钥或根证书',
