@@ -68,7 +68,7 @@ async function writeAnswers(page: Page) {
   await page.getByLabel('Why did you buy').fill('For "inference".\n<img src=x onerror=alert(1)>');
   await page.getByLabel('Attach a file').selectOption('test report.pdf');
   await page.getByText('Mark checks as not applicable').click();
-  await page.locator('details .dossier-entry textarea').first().fill('They are not installed.');
+  await page.getByLabel('Monthly usage').fill('They are not in service.');
   await press(page, 'Create the dossier');
   await sees(page, 'Enter the author');
   await page.getByLabel('Author of the answers').fill('Compliance');
@@ -81,6 +81,7 @@ async function writeAnswers(page: Page) {
   await go(page, '#/dossier');
   await press(page, 'Create the dossier');
   await page.locator('.working-paper').getByText('We moved them in May.').first().waitFor();
+  assert.equal(await page.getByText('Some evidence is invalid').count(), 0);
 }
 
 test("offline: an officer writes a dossier, which is the program's byte for byte", () =>
@@ -97,7 +98,7 @@ test("offline: an officer writes a dossier, which is the program's byte for byte
       folder,
       `--form h20-buyers --submitter <b>Example</b> --recipient Office --location SG,MY --not-country D:5,MO --serials gpus.csv --trust ${shipped.trust} --trust beacon.pub --simulation-root maker.root.pem --as-of ${asOf}:00Z --max-age 30d`,
     );
-    assert.match(html.toString(), /They are not installed/);
+    assert.match(html.toString(), /They are not in service/);
     assert.equal((await saved(page, 'Save the page alone')).toString(), html.toString());
     assert.equal((await saved(page, 'Save the to-do list')).toString(), todo.toString());
     const archive = unzipSync(await saved(page, 'Save the dossier with its evidence'));

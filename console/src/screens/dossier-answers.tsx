@@ -107,7 +107,6 @@ export function AnswerFields({ prompts, entries, evidence, onEntries }: AnswerPr
           onToggle={(event) => setOpen(event.currentTarget.open)}
         >
           <summary>{say('dossier.notApplicable')}</summary>
-          <p class="quiet">{say('dossier.notApplicableHint')}</p>
           {exemptions}
         </details>
       )}

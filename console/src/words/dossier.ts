@@ -92,11 +92,6 @@ export const dossier = {
     '将检查项标为不适用',
     '將檢查項標為不適用',
   ],
-  'dossier.notApplicableHint': [
-    'To mark a check, give the reason. Leave the field empty if the check applies.',
-    '填写理由即表示该检查项不适用；如适用，请留空。',
-    '填寫理由即表示該檢查項不適用；如適用，請留空。',
-  ],
   'dossier.differences': ['Explain the differences', '说明不一致之处', '說明不一致之處'],
   'dossier.differencesHint': [
     'A difference accuses nobody. Say what happened, for example a move or a firmware update.',

@@ -42,7 +42,6 @@ export const labels = {
     '许可条款最早于 {0} 生效',
     '許可條款最早於 {0} 生效',
   ],
-  shownFor: ['GPUs with evidence', '有证据的加速卡', '有證據的加速卡'],
   licenceUntil: ['licence expires {0}', '许可于 {0} 到期', '許可於 {0} 到期'],
   denied: ['not renewed: {0}', '未续期：{0}', '未續期：{0}'],
   deniedFrom: [
@@ -136,12 +135,8 @@ export const labels = {
     '加速卡的证据包，或用量对账单的证明',
     '加速卡的證據包，或用量對帳單的證明',
   ],
-  dossierQuestion: ['View a dossier of evidence', '查看答复材料', '檢視答覆材料'],
-  reportFile: ['Report file (JSON)', '报告文件（JSON）', '報告檔案（JSON）'],
   level: ['Level', '等级', '等級'],
   host: ['Site and host', '机房与主机', '機房與主機'],
-  clause: ['Clause', '条款', '條款'],
-  grounds: ['Basis', '依据', '依據'],
 
   signIn: ['Sign in', '登录', '登入'],
   signOut: ['Sign out', '退出', '登出'],

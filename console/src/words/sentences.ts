@@ -290,16 +290,6 @@ export const sentences = {
     '这些行未涉及本机群的加速卡。',
     '這些列未涉及本機群的加速卡。',
   ],
-  reportHint: [
-    'This page only displays a report. Run this command to verify the evidence and create the report:',
-    '本页只显示报告。请运行以下命令核实证据并生成报告：',
-    '本頁只顯示報告。請執行以下命令核實證據並產生報告：',
-  ],
-  noReport: [
-    '{0} is not the JSON output of the command above.',
-    '{0} 不是上述命令输出的 JSON。',
-    '{0} 不是上述命令輸出的 JSON。',
-  ],
   outdatedReport: [
     'This report was written by an older version of Daymark and may claim more than the evidence shows. Run the command again.',
     '本报告由旧版 Daymark 生成，其结论可能超出证据所能证明的范围。请重新运行该命令。',

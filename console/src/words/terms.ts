@@ -127,10 +127,4 @@ export const terms = {
   'found.elsewhere': ['not shown to be at this site', '未能证明在位', '未能證明在位'],
   'found.refused': ['evidence rejected', '不予采信', '不予採信'],
 
-  'line.proved': ['proved', '已证明', '已證明'],
-  'line.declared': ['reported', '单方声明', '單方聲明'],
-  'line.missing': ['not shown', '未能证明', '未能證明'],
-  'line.untestable': ['cannot be tested', '无法通过测试验证', '無法透過測試驗證'],
-  'line.differs': ['differs', '不一致', '不一致'],
-  'line.contradicted': ['contradicted', '与证据矛盾', '與證據矛盾'],
 } as const;
