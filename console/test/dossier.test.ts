@@ -153,7 +153,6 @@ async function chooseTrust(page: Page, summaryWith: (options: string) => string)
   await headline.getByText(doubting).waitFor();
   await page.getByText('Add your own signers').click();
   await page.getByLabel('Fingerprints of charters').fill(shipped.trust);
-  await page.getByLabel('Fingerprints of charters').blur();
   await headline.getByText(trusting).waitFor();
 }
 

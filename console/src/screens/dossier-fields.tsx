@@ -149,7 +149,7 @@ export function TrustFields({ trust, onChange }: TrustProps) {
           rows={2}
           placeholder={say('audit.onePerLine')}
           value={trust.ids}
-          onChange={(event) => onChange({ ids: event.currentTarget.value })}
+          onInput={(event) => onChange({ ids: event.currentTarget.value })}
         />
       </Field>
       <FilesField
