@@ -17,9 +17,9 @@ export const dossier = {
     '1. 选择问卷和证据',
     '1. 選擇問卷和證據',
   ],
-  'dossier.step2': ['2. Describe the submission', '2. 填写报送信息', '2. 填寫報送資訊'],
+  'dossier.step2': ['2. Describe the submission', '2. 填写提交信息', '2. 填寫提交資訊'],
   'dossier.step3': ['3. Write the answers', '3. 撰写书面答复', '3. 撰寫書面答覆'],
-  'dossier.step4': ['4. Save and send', '4. 保存并报送', '4. 儲存並報送'],
+  'dossier.step4': ['4. Save and send', '4. 保存并提交', '4. 儲存並提交'],
   'audit.form': ['Form', '问卷', '問卷'],
   'dossier.chooseForm': ['Choose a form', '请选择问卷', '請選擇問卷'],
   'dossier.ownForm': ['Use your own form', '使用自己的问卷', '使用自己的問卷'],
@@ -32,8 +32,8 @@ export const dossier = {
     '已略過：隱藏檔案或先前答覆材料的副本',
   ],
   'dossier.editAnswers': ['Edit these answers', '编辑这些答复', '編輯這些答覆'],
-  'audit.submitter': ['Submitter', '报送单位', '報送單位'],
-  'audit.recipient': ['Recipient', '接收单位', '接收單位'],
+  'audit.submitter': ['Submitter', '提交方', '提交方'],
+  'audit.recipient': ['Recipient', '接收方', '接收方'],
   'audit.location': ['Declared location', '申报位置', '申報位置'],
   'audit.not-country': ['Not in these countries', '不在以下国家或地区', '不在以下國家或地區'],
   'dossier.locationHint': [
@@ -89,8 +89,8 @@ export const dossier = {
   'dossier.attach': ['Attach a file from the evidence', '从证据中选择附件', '從證據中選擇附件'],
   'dossier.notApplicable': [
     'Mark checks as not applicable',
-    '将检查项标为不适用',
-    '將檢查項標為不適用',
+    '将核验项标为不适用',
+    '將核驗項標為不適用',
   ],
   'dossier.differences': ['Explain the differences', '说明不一致之处', '說明不一致之處'],
   'dossier.differencesHint': [
@@ -136,8 +136,8 @@ export const dossier = {
   ],
   'dossier.sendHint': [
     'Send dossier.zip, which contains the page and its evidence. The to-do list is only for you. To continue later, save the answers and add that file to the evidence.',
-    '请报送 dossier.zip，其中包含页面及其证据。待办事项仅供您自己使用。如需日后继续编写，请保存书面答复，届时将该文件加入证据。',
-    '請報送 dossier.zip，其中包含頁面及其證據。待辦事項僅供您自己使用。如需日後繼續編寫，請儲存書面答覆，屆時將該檔案加入證據。',
+    '请提交 dossier.zip，其中包含页面及其证据。待办事项仅供您自己使用。如需日后继续编写，请保存书面答复，届时将该文件加入证据。',
+    '請提交 dossier.zip，其中包含頁面及其證據。待辦事項僅供您自己使用。如需日後繼續編寫，請儲存書面答覆，屆時將該檔案加入證據。',
   ],
   'dossier.saveArchive': [
     'Save the dossier with its evidence',
@@ -175,8 +175,8 @@ export const dossier = {
   ],
   'dossier.sameHint': [
     'This does not show that the evidence is complete, or that the submitter’s signers deserve your trust.',
-    '这并不表明证据已全部提交，也不表明报送方所选的签名方值得信任。',
-    '這並不表示證據已全部提交，也不表示報送方所選的簽署方值得信任。',
+    '这并不表明证据已全部提交，也不表明提交方所选的签名方值得信任。',
+    '這並不表示證據已全部提交，也不表示提交方所選的簽署方值得信任。',
   ],
   'dossier.notSame': [
     '{0} differs from the page that its evidence gives.',
@@ -195,8 +195,8 @@ export const dossier = {
   ],
   'dossier.incompleteHint': [
     'Add the original files, or ask the submitter for them.',
-    '请添加原始文件，或向报送方索取。',
-    '請加入原始檔案，或向報送方索取。',
+    '请添加原始文件，或向提交方索取。',
+    '請加入原始檔案，或向提交方索取。',
   ],
   'dossier.changed': ['Changed:', '已更改：', '已變更：'],
   'dossier.missing': ['Missing:', '缺失：', '缺失：'],
@@ -204,13 +204,13 @@ export const dossier = {
   'dossier.yourTrust': ['2. Choose whom you trust', '2. 选择信任对象', '2. 選擇信任對象'],
   'dossier.chooseTrust': [
     'The submitter trusted these signers and roots. Select only those whose fingerprint you know from another source. NVIDIA’s root certificate is built in.',
-    '报送方信任以下签名方和根证书。请仅勾选您已通过其他渠道确认指纹的项目。已内置 NVIDIA 的根证书。',
-    '報送方信任以下簽署方和根憑證。請僅勾選您已透過其他管道確認指紋的項目。已內建 NVIDIA 的根憑證。',
+    '提交方信任以下签名方和根证书。请仅勾选您已通过其他渠道确认指纹的项目。已内置 NVIDIA 的根证书。',
+    '提交方信任以下簽署方和根憑證。請僅勾選您已透過其他管道確認指紋的項目。已內建 NVIDIA 的根憑證。',
   ],
   'dossier.noTrust': [
     'The submitter trusted only NVIDIA’s root certificate, which is built in.',
-    '报送方仅信任内置的 NVIDIA 根证书。',
-    '報送方僅信任內建的 NVIDIA 根憑證。',
+    '提交方仅信任内置的 NVIDIA 根证书。',
+    '提交方僅信任內建的 NVIDIA 根憑證。',
   ],
   'dossier.charter': ['Charter or challenge', '章程或盘点请求', '章程或盤點請求'],
   'dossier.chip': ['Chip ID', '芯片 ID', '晶片 ID'],
@@ -232,8 +232,8 @@ export const dossier = {
   ],
   'dossier.doubted': [
     'You have not selected {0} of the submitter’s signers and roots, so this result and the page below can differ from the submitter’s.',
-    '您未勾选报送方的 {0} 个签名方或根证书，因此此结果及下方页面可能与报送方的不同。',
-    '您未勾選報送方的 {0} 個簽署方或根憑證，因此此結果及下方頁面可能與報送方的不同。',
+    '您未勾选提交方的 {0} 个签名方或根证书，因此此结果及下方页面可能与提交方的不同。',
+    '您未勾選提交方的 {0} 個簽署方或根憑證，因此此結果及下方頁面可能與提交方的不同。',
   ],
   'dossier.saveRemade': ['Save this page', '保存此页面', '儲存此頁面'],
 } as const;

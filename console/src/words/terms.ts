@@ -126,5 +126,4 @@ export const terms = {
   'found.moved': ['moved', '已移动', '已移動'],
   'found.elsewhere': ['not shown to be at this site', '未能证明在位', '未能證明在位'],
   'found.refused': ['evidence rejected', '不予采信', '不予採信'],
-
 } as const;
