@@ -27,6 +27,12 @@ const notices = [...packageNotices(), ...moreNotices].map(
   (file) => `${file.split('/').at(-2) ?? ''}\n\n${read(file)}`,
 );
 
+// These are data blocks, which a browser does not run (src/core/packed.ts).
+const packed = ['core', 'data'].map(
+  (name) =>
+    `<script type="text/plain" data-packed="${name}">${readFileSync(`${folder}/built/${name}.gz`, 'base64')}</script>`,
+);
+
 // The saved page calls the authority that its user names; an authority narrows that to itself.
 const policy = [
   "default-src 'none'",
@@ -54,6 +60,7 @@ writeFileSync(
 <link rel="icon" href="data:image/svg+xml,${encodeURIComponent(icon)}">
 <style>${style}</style>
 <script type="module">${script}</script>
+${packed.join('\n')}
 <!--
 ${notices.join('\n\n').replace(/--+/g, '-').replaceAll('\r', '')}
 -->

@@ -1,10 +1,10 @@
 // The page's handle on one worker with both verifiers.
-import packedModule from 'built/core.gz';
 import workerSource from 'built/worker.txt';
 import type { Bytes } from '../base/bytes';
 import { encode } from '../base/cbor';
 import { typingPause } from '../base/typing';
 import { language, say } from '../words/language';
+import { packed } from './packed';
 import { type Answer, type Arguments, isRefused, type Question, type Refused } from './questions';
 import type { Verdicts } from './verdicts';
 import type { Reply, Task } from './worker';
@@ -51,7 +51,7 @@ export class Verifier {
       this.failure = { error: message };
       this.answer?.(this.failure);
     };
-    worker.postMessage(packedModule);
+    worker.postMessage(packed('core'));
     return worker;
   }
 

@@ -1,8 +1,8 @@
 // Passes files to the core's memory, and reads its results from there.
-import packedData from 'built/data.gz';
 import placeNames from '../../../data/places/names.tsv';
 import { type Bytes, concat, fromHex, unpack, utf8 } from '../base/bytes';
 import { encode } from '../base/cbor';
+import { packed } from '../core/packed';
 import type { NamedFile } from '../core/stocktake';
 import type { Verifier } from '../core/verifier';
 
@@ -12,7 +12,7 @@ export async function putFiles(verifier: Verifier, directory: string, files: Nam
 
 /** Adds the borders, place names and forms. They are unpacked only here, when they are needed. */
 export async function putShippedData(verifier: Verifier) {
-  await verifier.ask('putFiles', 'share', await unpack(packedData));
+  await verifier.ask('putFiles', 'share', await unpack(packed('data')));
   await putFiles(verifier, 'share', [['places/names.tsv', utf8(placeNames)]]);
 }
 
