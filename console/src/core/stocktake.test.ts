@@ -198,6 +198,23 @@ async function startTpm(t: TestContext, audit: Audit) {
   );
 }
 
+/** The beacon north.pub has timed the answers in s.record. */
+function agreeOnCountries(audit: Audit, root: [Role, string]) {
+  const beacon: [Role, string] = ['beacon', 'north.pub'];
+  assert.match(
+    audit.agree(['s.record'], [root, beacon], [['CN'], ['BR', 'AR'], '1d']),
+    /"region":"within [^"]*Brazil/,
+  );
+  assert.equal(audit.agree(['s.record'], [root], [['CN'], ['D:5'], '1d']), 'locate_zone_empty');
+  assert.match(
+    remadeDossier(
+      audit,
+      '--form chip-security-act --simulation-root maker.root.pem --trust north.pub --trust tpm.pub --location CN --not-country JP,KR',
+    ),
+    /not in Japan/,
+  );
+}
+
 test('stocktake: module and program agree on hosts, TPMs, GPUs, beacons and records', async (t) => {
   const audit = new Audit();
   const socket = createSocket('udp4').bind(0, '127.0.0.1');
@@ -237,19 +254,7 @@ test('stocktake: module and program agree on hosts, TPMs, GPUs, beacons and reco
     /"vouched": 1.*"present": 2.*"km_most":\d.*"stocktake_ek_trusted"/s,
   );
   assert.match(audit.agree(['s.record'], [root]), /"known_tpms": 1/);
-  const beacon: [Role, string] = ['beacon', 'north.pub'];
-  assert.match(
-    audit.agree(['s.record'], [root, beacon], [['CN'], ['BR', 'AR'], '1d']),
-    /"region":"within [^"]*Brazil/,
-  );
-  assert.equal(audit.agree(['s.record'], [root], [['CN'], ['D:5'], '1d']), 'locate_zone_empty');
-  assert.match(
-    remadeDossier(
-      audit,
-      '--form chip-security-act --simulation-root maker.root.pem --trust north.pub --trust tpm.pub --location CN --not-country JP,KR',
-    ),
-    /not in Japan/,
-  );
+  agreeOnCountries(audit, root);
   assert.equal(audit.agree(['s.record']), 'stocktake_rehearsal');
   assert.equal(audit.agree(files, [['before', 'gpus.csv']]), 'stocktake_before');
   audit.write('old.record', audit.read('s.record'));

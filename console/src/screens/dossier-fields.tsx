@@ -40,6 +40,25 @@ export function FileRow({
   );
 }
 
+function DirectoryButton({ onFiles }: { onFiles: (files: File[]) => void }) {
+  return (
+    <label class="button dossier-directory">
+      {say('dossier.chooseDirectory')}
+      <input
+        type="file"
+        class="unseen"
+        ref={(input) => {
+          if (input) input.webkitdirectory = true;
+        }}
+        onChange={({ currentTarget }) => {
+          onFiles(Array.from(currentTarget.files ?? []));
+          currentTarget.value = '';
+        }}
+      />
+    </label>
+  );
+}
+
 interface FilesProps {
   label: string;
   files: NamedFile[];
@@ -70,22 +89,7 @@ export function FilesField({
   return (
     <>
       <FilesDrop label={label} onFiles={add} />
-      {takesDirectory && (
-        <label class="button dossier-directory">
-          {say('dossier.chooseDirectory')}
-          <input
-            type="file"
-            class="unseen"
-            ref={(input) => {
-              if (input) input.webkitdirectory = true;
-            }}
-            onChange={({ currentTarget }) => {
-              add(Array.from(currentTarget.files ?? []));
-              currentTarget.value = '';
-            }}
-          />
-        </label>
-      )}
+      {takesDirectory && <DirectoryButton onFiles={add} />}
       <Progress of={reading} />
       {files.length > 0 && (
         <ul class="audit-files">
