@@ -46,7 +46,8 @@ TEST(DeviceHistory, ASubstituteIsNoticedAndClearsNoPlace) {
     DeviceHistory history({100});
     for (const DeviceClaim claim : {DeviceClaim::identity, DeviceClaim::place}) {
       history.add("A1", {claim, "a", Basis::contradicted(Source::host, {1}), {1}, true, {7}});
-      history.add("A1", {claim, "b", {}, {2}, true, {key}});
+      const Basis shown = Basis::reported(Source::host, Level::declared, {2});
+      history.add("A1", {claim, "b", shown, {2}, true, {key}});
     }
     EXPECT_EQ(history.is_superseded("A1", DeviceClaim::place, "a"), key == 7);
     EXPECT_EQ(history.has_new_key("A1", "b"), key != 7);
