@@ -175,7 +175,7 @@ fleet() {
   ratio empty nginx "compared with nginx" ratio 0.3
   operator order draft suspend --reason "a measurement" --for 12h --out "$work/run/suspend.order"
   measure operator order sign "$work/run/suspend.order" --key "$work/keys/owner.key" --key "$work/keys/regulator-a.key"
-  grep -q "a suspension stops $gpus GPUs" "$work/commands.log"
+  grep -q "a suspension begins for $gpus GPUs" "$work/commands.log"
   figure consequences "a fleet-wide order signed, with its consequences" s "$wall" 2
   load expect-order
   measure deliver_order
