@@ -150,6 +150,24 @@ TEST_F(DossierReply, AnExplanationFromAfterTheDossierDoesNotCount) {
   EXPECT_EQ(problem_of_answers(), errc::dossier_later);
 }
 
+TEST_F(DossierReply, AnUnlistedGpuCanBeExplainedButAnInvalidAnswerCannot) {
+  const auto adverse_after_explaining = [&](bool has_invalid_answer) {
+    stocktake::testing::Stocktake take({"A1", "A2"});
+    take.challenge.expected = stocktake::hash_serials(take.list);
+    take.answer({"n1", {}, stocktake::testing::devices_of({"A1", "B1"})});
+    take.answer({"n2", {}, stocktake::testing::devices_of({"A2"})});
+    if (has_invalid_answer) take.files.at(1).second.back() ^= 1;
+    files_.put("a.challenge", text_of(print_challenge(take.challenge)))
+        .put("a.list", text_of(print_expected(take.list)));
+    for (const auto& [name, content] : take.files)
+      files_.put(name, text_of(content));
+    write(PromptKind::explanation, made().differences.at(0).id, "B1 is a spare.");
+    return adverse_files(made());
+  };
+  EXPECT_EQ(adverse_after_explaining(false), 0);
+  EXPECT_EQ(adverse_after_explaining(true), 1);
+}
+
 TEST_F(DossierReply, AContradictionCannotBeExplained) {
   add_bundle();
   declare_location("DE");

@@ -43,7 +43,9 @@ std::optional<Difference> difference_in(const Exhibit& exhibit, const Finding& f
   Difference out;
   for (const Support& one : finding.supports)
     if (one.basis->differing() > 0) out.serials.push_back(one.serial);
-  if (out.serials.empty()) return std::nullopt;
+  // GPUs that are not on the list have no supports.
+  if (out.serials.empty() && (finding.bearing != Bearing::denies || is_beyond_explanation(finding)))
+    return std::nullopt;
   std::ranges::sort(out.serials);
   out.serials.erase(std::ranges::unique(out.serials).begin(), out.serials.end());
   std::string named =

@@ -1,6 +1,7 @@
 // Converts the result of a stocktake to findings for each GPU.
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include <fmt/format.h>
@@ -72,22 +73,37 @@ bool is_stale(const Error& reason) {
   return reason.code == errc::stocktake_other_challenge;
 }
 
+/// Invalid answers get findings of their own, which no explanation of a difference covers.
+void add_invalid_answers(const StocktakeResult& judgement, Exhibit& out) {
+  std::set<Errc> reasons;
+  for (const GpuResult& one : judgement.accelerators)
+    if (one.standing == GpuStatus::refused && !basis_of(one).is_adverse())
+      reasons.insert(one.reason.code);
+  for (const stocktake::HostResult& one : judgement.hosts) {
+    // Only the auditor can enter one compute challenge for two hosts.
+    if (one.refused && one.reason.code != errc::stocktake_compute_twice)
+      reasons.insert(one.reason.code);
+  }
+  for (const Errc reason : reasons) {
+    if (!is_stale({reason, no_field, 0}))
+      out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, reason));
+  }
+  // A listed GPU that is contradicted has a support that says so, but any other GPU has none.
+  const auto contradicted = std::ranges::find_if(judgement.accelerators, [](const GpuResult& one) {
+    return one.is_extra && basis_of(one).strength() == Strength::contradicted;
+  });
+  if (contradicted != judgement.accelerators.end())
+    out.findings.push_back(
+        finding_of(Proof::stocktake, Bearing::denies, contradicted->reason.code));
+}
+
 Finding finding_of_count(const StocktakeResult& judgement) {
   const Basis all = basis_of(judgement);
-  const auto is_invalid = [](const GpuResult& one) {
-    return one.standing == GpuStatus::refused && !is_stale(one.reason);
-  };
   const auto differs = [](const GpuResult& one) { return basis_of(one).is_adverse(); };
-  const auto is_rejected = [](const stocktake::HostResult& one) {
-    // Only the auditor can enter one compute challenge for two hosts.
-    return one.refused && !is_stale(one.reason) && one.reason.code != errc::stocktake_compute_twice;
-  };
   const auto is_timed = [](const stocktake::ChallengeSummary& one) { return one.beacons > 0; };
   Finding out =
       finding_of(Proof::stocktake, Bearing::open, errc::dossier_stocktake_open, all.level());
-  if (std::ranges::any_of(judgement.accelerators, differs) ||
-      std::ranges::any_of(judgement.accelerators, is_invalid) ||
-      std::ranges::any_of(judgement.hosts, is_rejected)) {
+  if (std::ranges::any_of(judgement.accelerators, differs)) {
     out.bearing = Bearing::denies;
     out.reason = errc::dossier_stocktake_differs;
   } else if (all.strength() == Strength::proved) {
@@ -188,6 +204,7 @@ void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipme
   for (const auto& [host, serials] : hosts)
     equipment.add_host(host, serials);
   out.findings.push_back(std::move(count));
+  add_invalid_answers(judgement, out);
   std::move(devices).finish(out.findings);
 }
 

@@ -116,6 +116,10 @@ Translated describe(const Difference& difference, const Dossier& dossier) {
   const Exhibit& exhibit = dossier.exhibits[difference.exhibit];
   const Finding& finding = exhibit.findings[difference.finding];
   const std::size_t count = difference.serials.size();
+  if (count == 0) {
+    return phrase::unlisted_form.format_all(
+        kind_of(finding.proof).title, sentences_of(finding.reason), exhibit.name, finding.words);
+  }
   const auto first = std::span(difference.serials).first(std::min(count, serials_shown_max));
   const std::string serials =
       fmt::format("{}{}", fmt::join(first, ", "), count > first.size() ? ", …" : "");
@@ -144,7 +148,8 @@ bool is_beyond_explanation(const Finding& finding) {
     return one.basis->strength() == evidence::Strength::contradicted;
   };
   return std::ranges::any_of(finding.supports, is_contradicted) ||
-         (finding.bearing == Bearing::denies && std::ranges::none_of(finding.supports, differs));
+         (finding.bearing == Bearing::denies && finding.reason != errc::dossier_stocktake_differs &&
+          std::ranges::none_of(finding.supports, differs));
 }
 
 Translated extent_of(const Line& line, const Dossier& dossier) {
