@@ -27,14 +27,6 @@ bool sorts_before(const Ground& a, const Ground& b) {
   return a.finding.level > b.finding.level;
 }
 
-/// A finding can have a support for each of 10,000 GPUs, which a line does not need.
-Finding without_supports(Finding& finding) {
-  std::vector<Support> supports = std::exchange(finding.supports, {});
-  Finding out = finding;
-  finding.supports = std::move(supports);
-  return out;
-}
-
 std::shared_ptr<const Basis> sum_of(const std::vector<Basis>& each) {
   Basis out;
   for (const Basis& basis : each)
@@ -114,12 +106,12 @@ class CheckRater {
 
  private:
   void take_exhibit(std::size_t index, const std::string& clause, Rating& out) {
-    Exhibit& exhibit = dossier_.exhibits[index];
+    const Exhibit& exhibit = dossier_.exhibits[index];
     for (std::size_t i = 0; i < exhibit.findings.size(); ++i) {
-      Finding& finding = exhibit.findings[i];
+      const Finding& finding = exhibit.findings[i];
       if (finding.proof != out.line.proof || (!finding.clause.empty() && finding.clause != clause))
         continue;
-      out.line.grounds.push_back({index, without_supports(finding)});
+      out.line.grounds.push_back({index, finding});
       if (!finding.supports.empty() && exhibit.is_date_reported) out.line.is_date_reported = true;
       const auto difference = differences_.find({index, i});
       const bool is_unexplained = difference != differences_.end() &&

@@ -33,7 +33,7 @@ enum class State : unsigned char {
 /// A finding and the file that it comes from.
 struct Ground {
   std::size_t exhibit = 0;  ///< An index into Dossier::exhibits.
-  Finding finding;          ///< Without its supports, which only the exhibit has.
+  Finding finding;
 };
 
 /// One check of a clause, with its result.
