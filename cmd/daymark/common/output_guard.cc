@@ -74,6 +74,7 @@ constexpr auto output_rules = std::to_array<OutputRule>({
     {"", "--save"},
     {"", "--save-charter"},
     {"", "--svg"},
+    {"", "--todo"},
 });
 
 /// The values of these arguments are words, after which a user may well name the output.
