@@ -105,6 +105,8 @@ class Audit:
     def check_firmware(self, records):
         counts = self.evidence.run("evidence", "compare", *records, *self.root)["counts"]
         self.expect("compare: a device counts once", counts["same"] <= count_devices(records), counts)
+        serials = {serial for one in records.values() for serial in one.serials()}
+        self.expect("compare: no GPU is invented", sum(counts.values()) <= len(serials), counts)
         self.expect("compare: equal firmware does not differ", counts["different"] == 0, counts)
         newest = max(records.values(), key=lambda one: one.day)
         if self.world.is_honest:

@@ -91,6 +91,7 @@ class Examination {
     examine_all(FileKind::charter, internal::examine_charter);
     internal::Serials subject = context_.equipment.subject();
     for (Exhibit& exhibit : out_) {
+      internal::follow_relabelled_keys(context_.history, exhibit);
       for (Finding& finding : exhibit.findings)
         internal::restrict_to_dossier(finding, subject, context_.options);
       internal::apply_history(context_.history, exhibit);

@@ -23,7 +23,8 @@ Outcome<JsonDocument> parse_document(std::string_view text, const JsonFile& file
     return refuse(file.code, file.name,
                   fmt::format("line {} is not UTF-8: save the file as UTF-8", number));
   }
-  return refuse(file.code, file.name, out.error().detail);
+  // The parser quotes the bytes up to the error, which can end within a character.
+  return refuse(file.code, file.name, sanitise(out.error().detail));
 }
 
 Outcome<void> check_format(const JsonNode& object, std::string_view format) {

@@ -2,6 +2,7 @@
 
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/history_internal.h"
+#include "daymark/dossier/phrases_internal.h"
 #include "daymark/dossier/subject_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 
@@ -35,6 +36,17 @@ void withdraw_supports(Finding& finding, Errc reason, const Predicate& is_withdr
   finding.reason = reason;
 }
 
+/// A measurement that ruled out the declared location stays on the cover after it is cleared.
+void note_cleared_place(const evidence::DeviceHistory& history, const Finding& finding,
+                        Exhibit& exhibit) {
+  const auto count = std::ranges::count_if(finding.supports, [&](const Support& one) {
+    return one.basis->is_adverse() && is_history(history, exhibit.name, Proof::place, one);
+  });
+  if (count == 0) return;
+  exhibit.notes.push_back(phrase::cleared_place_note.format_all(
+      evidence::minute_in_words(finding.as_of), count, finding.words));
+}
+
 void add_replaced_keys(const evidence::DeviceHistory& history, Exhibit& exhibit) {
   Finding replaced = finding_of(Proof::stocktake, Bearing::denies, errc::stocktake_replaced);
   for (const Finding& finding : exhibit.findings) {
@@ -50,9 +62,24 @@ void add_replaced_keys(const evidence::DeviceHistory& history, Exhibit& exhibit)
 
 }  // namespace
 
+void follow_relabelled_keys(const evidence::DeviceHistory& history, Exhibit& exhibit) {
+  for (Finding& finding : exhibit.findings) {
+    if (finding.proof != Proof::place) continue;
+    std::vector<Support> moved;
+    for (const Support& one : finding.supports) {
+      const std::string* const later = history.later_serial(one.serial, exhibit.name);
+      if (later != nullptr && one.basis->is_adverse() &&
+          !is_history(history, exhibit.name, Proof::place, one))
+        moved.push_back({*later, one.basis});
+    }
+    finding.supports.insert(finding.supports.end(), moved.begin(), moved.end());
+  }
+}
+
 void apply_history(const evidence::DeviceHistory& history, Exhibit& exhibit) {
   Finding relabelled = finding_of(Proof::stocktake, Bearing::denies, errc::dossier_other_serial);
   for (Finding& finding : exhibit.findings) {
+    if (finding.proof == Proof::place) note_cleared_place(history, finding, exhibit);
     withdraw_supports(finding, errc::dossier_superseded, [&](const Support& one) {
       return is_history(history, exhibit.name, finding.proof, one);
     });

@@ -52,7 +52,7 @@ std::string gpus_html(const Dossier& dossier) {
   out += "<p>";
   for (const State state : states_from_worst | std::views::reverse)
     out += mark_html(state, translated_html(title_of(state))) + " ";
-  out += "</p><div class=\"table\"><table class=\"gpus\"><thead><tr><th></th><th>" +
+  out += "</p><div class=\"table\"><table class=\"gpus\"><thead><tr><th>#</th><th>" +
          translated_html(phrase::serial_column) + "</th>";
   for (const Line* line : checks)
     out += "<th>" + translated_html(kind_of(line->proof).title) + "</th>";

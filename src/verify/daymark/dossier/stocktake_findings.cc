@@ -97,6 +97,26 @@ void add_invalid_answers(const StocktakeResult& judgement, Exhibit& out) {
         finding_of(Proof::stocktake, Bearing::denies, contradicted->reason.code));
 }
 
+/// Says how the first few groups of GPUs differ, so that a reader can assess an explanation.
+void add_differences(const StocktakeResult& judgement, Translated& words) {
+  constexpr std::size_t groups_max = 8;
+  std::size_t count = 0;
+  for (const GpuStatus standing : stocktake::attention_order) {
+    if (standing == GpuStatus::present) continue;
+    for (const stocktake::GpuGroup& group : groups_of(judgement, standing)) {
+      const GpuResult& one = *group.first;
+      if (!basis_of(one).is_adverse() || ++count > groups_max) continue;
+      Translated reason;
+      for (std::size_t i = 0; i < reason.size(); ++i)
+        reason.at(i) = stocktake::reason_words(one.reason, one.words, static_cast<Language>(i));
+      add_line(words,
+               phrase::differing_group.format_all(
+                   group.serials.size(), stocktake::place_words(one.hall, one.host), reason));
+    }
+  }
+  if (count > groups_max) add_line(words, in_every_language("…"));
+}
+
 Finding finding_of_count(const StocktakeResult& judgement) {
   const Basis all = basis_of(judgement);
   const auto differs = [](const GpuResult& one) { return basis_of(one).is_adverse(); };
@@ -116,6 +136,7 @@ Finding finding_of_count(const StocktakeResult& judgement) {
     out.reason = errc::dossier_stocktake_word;
   }
   out.words = counts_in_words(judgement);
+  add_differences(judgement, out.words);
   out.as_of = all.time();
   return out;
 }

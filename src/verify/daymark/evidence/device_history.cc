@@ -96,12 +96,18 @@ Basis DeviceHistory::total(DeviceClaim claim) const {
 }
 
 bool DeviceHistory::is_relabelled(const std::string& serial, const std::string& file) const {
+  return later_serial(serial, file) != nullptr;
+}
+
+const std::string* DeviceHistory::later_serial(const std::string& serial,
+                                               const std::string& file) const {
   const auto found = by_serial_.find(serial);
-  return found != by_serial_.end() &&
-         std::ranges::any_of(found->second, [&](const DeviceObservation& one) {
-           return one.claim == DeviceClaim::identity && one.file == file &&
-                  one.device != Digest{} && *serial_of(one.device) != serial;
-         });
+  if (found == by_serial_.end()) return nullptr;
+  for (const DeviceObservation& one : found->second) {
+    if (one.claim != DeviceClaim::identity || one.file != file || one.device == Digest{}) continue;
+    if (const std::string* const last = serial_of(one.device); *last != serial) return last;
+  }
+  return nullptr;
 }
 
 }  // namespace daymark::evidence

@@ -39,6 +39,10 @@ class DeviceHistory {
   /// the one that it signed for last.
   [[nodiscard]] bool is_relabelled(const std::string& serial, const std::string& file) const;
 
+  /// The other serial that such a key counts for, or null.
+  [[nodiscard]] const std::string* later_serial(const std::string& serial,
+                                                const std::string& file) const;
+
   /// True if another key of the same kind signed for the serial the time before this file.
   [[nodiscard]] bool has_new_key(const std::string& serial, const std::string& file) const;
 

@@ -1,7 +1,6 @@
 #include "daymark/inventory/census/location_check.h"
 
 #include "daymark/cbor/reader.h"
-#include "daymark/locate/errors.h"
 #include "daymark/locate/gpu/observation.h"
 #include "daymark/ranging/receipt.h"
 
@@ -17,14 +16,7 @@ Result<bool> is_in_two_places(ByteView list, const ChipId& chip, const order::Ch
     receipts.emplace_back(message.begin(), message.end());
   }
   DAYMARK_CHECK(in.expect_end());
-  const locate::Observation seen = locate::observe_receipts(charter, {chip, {}}, receipts);
-  if (seen.measurements.size() < 2) return false;
-  DAYMARK_TRY(const geo::Zone earth, geo::Zone::within({}, {geo::half_equator_m}));
-  const auto found = locate::judge(
-      {}, seen.measurements,
-      {.zone = earth, .faults = seen.faults, .widening_km_per_s = locate::moving_km_per_s});
-  if (!found) return fail(found.error().error);
-  return found->reason == errc::locate_assumption_refuted;
+  return locate::fits_no_location(locate::observe_receipts(charter, {chip, {}}, receipts));
 }
 
 }  // namespace daymark::census

@@ -10,6 +10,7 @@
 #include "daymark/evidence/basis.h"
 #include "daymark/inventory/firmware/errors.h"
 #include "daymark/inventory/firmware/phrases_internal.h"
+#include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::measurements {
 
@@ -18,6 +19,15 @@ namespace {
 std::string_view match_name(Match match) {
   constexpr std::array<std::string_view, 3> names{"different", "undecided", "same"};
   return names.at(static_cast<std::size_t>(match));
+}
+
+std::size_t count_skipped(const Inputs& inputs) {
+  return static_cast<std::size_t>(std::ranges::count_if(inputs.skipped, &Skipped::is_counted));
+}
+
+/// An answer to another challenge, or one from the future, says nothing about its GPU.
+bool is_invalid_report(const Skipped& one) {
+  return one.reason != errc::stocktake_other_challenge && one.reason != errc::stocktake_future;
 }
 
 /// A device that is in several groups, as after a driver update, counts with its worst result.
@@ -29,7 +39,7 @@ std::map<Match, std::size_t> count_matches(const Inputs& inputs, std::span<const
       worst = std::min(worst, member.match());
     }
   }
-  std::map<Match, std::size_t> out{{Match::undecided, inputs.skipped.size()}};
+  std::map<Match, std::size_t> out{{Match::undecided, count_skipped(inputs)}};
   for (const auto& [device, match] : devices)
     ++out[match];
   return out;
@@ -46,7 +56,7 @@ evidence::Basis comparison_basis(const Inputs& inputs, std::span<const Group> gr
       if (!is_new) known->second = known->second.with(basis);
     }
   }
-  evidence::Basis out = evidence::Basis::not_shown().repeated(inputs.skipped.size());
+  evidence::Basis out = evidence::Basis::not_shown().repeated(count_skipped(inputs));
   for (const auto& [device, basis] : devices)
     out += basis;
   return out;
@@ -144,8 +154,12 @@ Translated unless_empty(const Phrase& form, const Indices& indices) {
 }  // namespace
 
 Match verdict_of(const Inputs& inputs, std::span<const Group> groups) {
-  for (const auto& [match, count] : count_matches(inputs, groups))
-    if (count > 0) return match;
+  for (const auto& [match, count] : count_matches(inputs, groups)) {
+    if (count > 0) {
+      const bool has_invalid = std::ranges::any_of(inputs.skipped, is_invalid_report);
+      return has_invalid ? std::min(match, Match::undecided) : match;
+    }
+  }
   return Match::undecided;
 }
 

@@ -108,6 +108,8 @@ Outcome<Inputs> read_reports(const std::vector<std::string>& files,
   std::erase_if(out.skipped, [&](const Skipped& one) {
     return one.reason == errc::measurements_none && !seen.insert(one.name).second;
   });
+  for (Skipped& one : out.skipped)
+    if (one.reason != errc::measurements_none) one.is_counted = seen.insert(one.name).second;
   return out;
 }
 

@@ -12,6 +12,7 @@ namespace daymark::measurements {
 struct Skipped {
   std::string name;
   Errc reason{};
+  bool is_counted = true;  ///< False if another entry or a report stands for the same GPU.
 };
 
 struct Inputs {

@@ -7,6 +7,25 @@
 
 namespace daymark::stocktake {
 
+namespace {
+
+bool fits_no_location(const std::vector<RoundTrip>& trips) {
+  locate::Observation seen = observation_of(trips);
+  // Every round trip must hold, also if one beacon measured several.
+  for (std::size_t i = 0; i < seen.measurements.size(); ++i)
+    seen.measurements[i].operator_name = std::to_string(i);
+  return locate::fits_no_location(seen);
+}
+
+}  // namespace
+
+bool are_from_two_places(const AnswerTiming& a, const AnswerTiming& b) {
+  std::vector<RoundTrip> both = a.round_trips;
+  both.insert(both.end(), b.round_trips.begin(), b.round_trips.end());
+  return fits_no_location(both) && !fits_no_location(a.round_trips) &&
+         !fits_no_location(b.round_trips);
+}
+
 locate::Observation observation_of(const std::vector<RoundTrip>& trips) {
   locate::Observation out;
   out.as_of = std::ranges::min(trips, {}, &RoundTrip::time).time;

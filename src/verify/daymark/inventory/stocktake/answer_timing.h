@@ -23,6 +23,9 @@ struct AnswerTiming {
   double site_km = 0;  ///< The upper bound on the distance from its site, or 0 without a site.
 };
 
+/// True if each answer can have come from some location, but no machine can have given both.
+[[nodiscard]] bool are_from_two_places(const AnswerTiming& a, const AnswerTiming& b);
+
 /// Rounds outward, by up to 10% and a second, so that the hosts of one site share a few regions.
 /// `trips` must not be empty.
 [[nodiscard]] locate::Observation observation_of(const std::vector<RoundTrip>& trips);

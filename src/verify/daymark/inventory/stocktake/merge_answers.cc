@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "daymark/inventory/stocktake/answer_timing.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 
 namespace daymark::stocktake::internal {
@@ -14,7 +15,8 @@ namespace {
 using Named = std::pair<std::string_view, std::string_view>;
 
 /// Answers with mostly the same devices come from one host, whatever name they use, unless they
-/// name different sites. Posing as one host gains nothing, because each device counts once.
+/// name different sites or were measured in two places. Posing as one host gains nothing, because
+/// each device counts once.
 class MachineNumbers {
  public:
   std::size_t number_of(const CheckedAnswer& answer) {
@@ -28,13 +30,17 @@ class MachineNumbers {
       const auto& [machine, common] = machine_and_count;
       return 2 * common > std::min(machines_[machine].size, count) && may_be(machine, answer);
     });
-    if (found != shared.end()) return found->first;
+    if (found != shared.end()) {
+      machines_[found->first].note_timing(answer);
+      return found->first;
+    }
     for (const Claim& claim : answer.claims) {
       devices_.emplace(claim.uuid, machines_.size());
       if (!claim.serial.empty())
         serials_.emplace(SourceAndSerial(answer.is_from_bmc, claim.serial), machines_.size());
     }
     machines_.push_back({&answer, count});
+    machines_.back().note_timing(answer);
     return machines_.size() - 1;
   }
 
@@ -42,6 +48,16 @@ class MachineNumbers {
   struct Machine {
     const CheckedAnswer* first = nullptr;
     std::size_t size = 0;
+    const AnswerTiming* closest = nullptr;  ///< That of its answer with the shortest round trip.
+
+    void note_timing(const CheckedAnswer& answer) {
+      const auto shortest = [](const AnswerTiming& one) {
+        return std::ranges::min(one.round_trips, {}, &RoundTrip::rtt_ms).rtt_ms;
+      };
+      if (!answer.timing || answer.is_from_bmc) return;
+      if (closest == nullptr || shortest(*answer.timing) < shortest(*closest))
+        closest = answer.timing.get();
+    }
   };
 
   using SourceAndSerial = std::pair<bool, std::string_view>;
@@ -63,6 +79,10 @@ class MachineNumbers {
   /// A host that receives the challenges of two sites may name the only site of each. This is a
   /// contradiction only if beacons found it near both.
   [[nodiscard]] bool may_be(std::size_t machine, const CheckedAnswer& answer) const {
+    const AnswerTiming* const closest = machines_[machine].closest;
+    if (closest != nullptr && answer.timing && !answer.is_from_bmc &&
+        are_from_two_places(*closest, *answer.timing))
+      return false;
     const CheckedAnswer& first = *machines_[machine].first;
     const bool is_one_site =
         first.place.empty() || answer.place.empty() || first.place == answer.place;

@@ -31,7 +31,8 @@ std::vector<RegionGroup> region_groups_of(const StocktakeResult& result) {
                          std::vector<locate::EvidenceDoubt>>;
   std::map<Key, RegionGroup> groups;
   for (const GpuResult& one : result.accelerators) {
-    if (!is_row(one) || !one.location) continue;
+    // A second answer of a device counts for no row, but its region must not be hidden.
+    if (one.standing == GpuStatus::unexpected || !one.location) continue;
     const locate::Location& found = *one.location;
     if (!found.circle && !result.has_zone) continue;
     const std::string centre = found.circle ? to_text(found.circle->city.place) : "";
@@ -52,10 +53,8 @@ std::vector<RegionGroup> region_groups_of(const StocktakeResult& result) {
 
 std::string region_sentences(const StocktakeResult& result, Language language) {
   std::string out;
-  std::size_t located = 0;
   std::size_t others = 0;
   for (std::size_t named = 0; const RegionGroup& group : region_groups_of(result)) {
-    located += group.count;
     if (++named > regions_named_max) {
       others += group.count;
     } else {
@@ -64,8 +63,10 @@ std::string region_sentences(const StocktakeResult& result, Language language) {
     }
   }
   if (others > 0) out += phrase::other_regions_text.format(language, others);
-  if (result.has_zone && located < result.expected)
-    out += phrase::zone_not_shown_text.format(language, result.expected - located);
+  const auto unlocated = std::ranges::count_if(
+      result.accelerators, [](const GpuResult& one) { return is_row(one) && !one.location; });
+  if (result.has_zone && unlocated > 0)
+    out += phrase::zone_not_shown_text.format(language, unlocated);
   return out;
 }
 

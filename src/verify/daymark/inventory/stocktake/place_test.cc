@@ -71,6 +71,17 @@ TEST_F(StocktakePlace, AHostAbroadIsNotMerelySlow) {
   EXPECT_FALSE(place_basis_of(take.judge()).is_adverse()) << "only the collector is abroad";
 }
 
+TEST_F(StocktakePlace, AnAnswerFromTheSiteDoesNotHideOneFromAbroad) {
+  for (const bool is_abroad : {false, true}) {
+    answer({{&hanoi, noon, 0.02}});
+    take.answer(
+        {"n1", "Hanoi", {{"A1"}}, nullptr, {{&shenzhen, noon + minutes(1), is_abroad ? 0.02 : 30}}},
+        "again");
+    EXPECT_EQ(passes(take.judge()), !is_abroad);
+    EXPECT_EQ(summary().contains("km of Shenzhen"), is_abroad) << summary();
+  }
+}
+
 TEST_F(StocktakePlace, TwoBeaconsTogetherCanShowTheSite) {
   take.challenge.halls[0].place = {209'350'000, 1'062'600'000};
   take.challenge.halls[0].radius_km = 60;

@@ -37,6 +37,34 @@ const locate::Location* deciding_location(const std::string& name, std::span<con
   return out;
 }
 
+/// A measurement that speaks against a device follows its key to a new serial.
+void follow_relabelled(const evidence::DeviceHistory& history,
+                       std::map<std::string, std::vector<Sighting>>& sightings) {
+  std::vector<std::pair<std::string, Sighting>> moved;
+  for (const auto& [name, all] : sightings) {
+    for (const Sighting& one : all) {
+      const std::string* const later = history.later_serial(name, *one.file);
+      if (later != nullptr && one.location && basis_of(*one.location).is_adverse() &&
+          !history.is_superseded(name, DeviceClaim::place, *one.file))
+        moved.emplace_back(*later, one);
+    }
+  }
+  for (auto& [name, one] : moved)
+    sightings[name].push_back(std::move(one));
+}
+
+/// A measurement that spoke against the zone stays visible after a later one has cleared it.
+void note_superseded(std::span<const Sighting> all, locate::Location& current) {
+  const auto is_against = [](const Sighting& one) {
+    return one.location && basis_of(*one.location).is_adverse();
+  };
+  const auto earlier = std::ranges::find_if(all, is_against);
+  if (earlier == all.end() || basis_of(current).is_adverse()) return;
+  current.sentence = phrase::superseded_place.format_all(
+      current.sentence, earlier->location->finding,
+      evidence::minute_in_words(earlier->location->observation.as_of));
+}
+
 }  // namespace
 
 Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions options,
@@ -55,6 +83,7 @@ Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions opt
       sightings[names[i]].push_back({&file, one.location, one.is_from_bmc});
     }
   }
+  follow_relabelled(history, sightings);
   DAYMARK_TRY(const locate::Location unknown,
               locate::find_location({}, options.reader.query, *options.reader.place_names));
   std::vector<locate::Location> out;
@@ -66,6 +95,7 @@ Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions opt
       const bool has_bmc = std::ranges::any_of(all, &Sighting::is_from_bmc);
       one.sentence = has_bmc ? phrase::unknown_for_bmc : phrase::unknown_in_records;
     }
+    note_superseded(all, one);
     if (!options.simulation_root.empty()) one.sentence = phrase::simulated.format_all(one.sentence);
   }
   return out;

@@ -113,7 +113,10 @@ void add_doubts(Location& location, const LocationQuery& query) {
   };
   if (!seen.is_trusted) add(EvidenceDoubt::untrusted, phrase::untrusted);
   if (!query.now) return;
-  if (*query.now - seen.as_of > query.max_age) add(EvidenceDoubt::too_old, phrase::too_old);
+  // A contradiction never expires, or waiting would improve a verdict.
+  const bool can_expire = location.verdict.verdict != geo::Verdict::outside;
+  if (can_expire && *query.now - seen.as_of > query.max_age)
+    add(EvidenceDoubt::too_old, phrase::too_old);
   if (seen.as_of > *query.now + clock_tolerance) add(EvidenceDoubt::future, phrase::from_future);
 }
 

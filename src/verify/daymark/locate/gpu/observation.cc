@@ -10,6 +10,7 @@
 #include "daymark/bundle/format.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/governor/documents.h"
+#include "daymark/locate/errors.h"
 #include "daymark/locate/gpu/phrases_internal.h"
 #include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/errors.h"
@@ -99,6 +100,15 @@ Result<std::vector<Byte>> charter_of(const bundle::Part& part) {
 }
 
 }  // namespace
+
+bool fits_no_location(const Observation& seen) {
+  const auto earth = geo::Zone::within({}, {geo::half_equator_m});
+  if (seen.measurements.size() < 2 || !earth) return false;
+  const auto found =
+      judge({}, seen.measurements,
+            {.zone = *earth, .faults = seen.faults, .widening_km_per_s = moving_km_per_s});
+  return found && found->reason == errc::locate_assumption_refuted;
+}
 
 Observation observe_receipts(const order::Charter& charter, const NamedGpu& gpu,
                              std::span<const std::vector<Byte>> receipts) {

@@ -52,6 +52,9 @@ struct Observation {
       true;  ///< False if the evidence itself names the beacons, and the reader did not.
 };
 
+/// True if the measurements rule out every location, even if as many operators lie as they allow.
+[[nodiscard]] bool fits_no_location(const Observation& seen);
+
 /// Verifies a GPU's beacon receipts against `charter`, and keeps the newest one of each beacon.
 /// A receipt that is invalid, or whose beacon is not in the charter, is listed in `left_out`.
 [[nodiscard]] Observation observe_receipts(const order::Charter& charter, const NamedGpu& gpu,
