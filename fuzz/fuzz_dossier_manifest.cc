@@ -6,8 +6,8 @@
 #include "daymark/dossier/manifest.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t size) {
-  using namespace daymark;
-  const auto manifest = dossier::read_manifest(text_of({data, size}));
+  namespace dossier = daymark::dossier;
+  const auto manifest = dossier::read_manifest(daymark::text_of({data, size}));
   if (!manifest) return 0;
   const std::string html = dossier::manifest_html(*manifest);
   if (std::ranges::count(html, '<') != 2) std::abort();

@@ -1,5 +1,7 @@
 // `daymark dossier` on the module's files. console/src/core/dossier.ts describes the arguments and
 // the answers, and names the directories.
+#include <algorithm>
+#include <iterator>
 #include <ranges>
 
 #include "given.h"
@@ -284,15 +286,15 @@ Outcome<Json> verify_dossier(Session& /*session*/, Question& question) {
 void add_accepted(const dossier::Request& submitted, const std::vector<std::string>& accepted,
                   dossier::Request& out) {
   const auto is_accepted = [&](const auto& signer) {
-    return std::ranges::contains(accepted, trust_id(signer));
+    return std::ranges::count(accepted, trust_id(signer)) > 0;
   };
   const dossier::Trust& trust = submitted.trust;
-  out.trust.charters.append_range(trust.charters | std::views::filter(is_accepted));
-  out.trust.chips.append_range(trust.chips | std::views::filter(is_accepted));
-  out.trust.keys.append_range(trust.keys | std::views::filter(is_accepted));
+  std::ranges::copy_if(trust.charters, std::back_inserter(out.trust.charters), is_accepted);
+  std::ranges::copy_if(trust.chips, std::back_inserter(out.trust.chips), is_accepted);
+  std::ranges::copy_if(trust.keys, std::back_inserter(out.trust.keys), is_accepted);
   for (const auto& [option, member] : root_options) {
     const auto& root = submitted.files.*member;
-    if (root && !(out.files.*member) && std::ranges::contains(accepted, trust_id(*root, option)))
+    if (root && !(out.files.*member) && std::ranges::count(accepted, trust_id(*root, option)) > 0)
       out.files.*member = root;
   }
 }

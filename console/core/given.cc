@@ -23,7 +23,8 @@ Outcome<Json> put_files(Session& /*session*/, Question& question) {
   DAYMARK_TRY(const std::size_t count, files.in.enter_array(given_files_max));
   for (std::size_t i = 0; i < count; ++i) {
     DAYMARK_TRY(const GivenFile file, read_given_file(files));
-    memory_files()[fmt::format("{}/{}", directory, file.name)].assign_range(file.content);
+    memory_files()[fmt::format("{}/{}", directory, file.name)].assign(file.content.begin(),
+                                                                      file.content.end());
   }
   return Json();
 }

@@ -135,7 +135,8 @@ class Audit:
             self.evidence.write("fleet.csv", ["Serial,Host", *(f"{serial},new" for serial in listed), f"{serials[0]},old"])
             self.evidence.run("fleet", "import", "fleet.csv", "--apply")
             basis = self.evidence.run("fleet", "census")["basis"]
-        self.expect("census: each GPU counts once, and only real ones are reported", (basis["asked"], basis["proved"], basis["reported"]) == (len(listed), 0, 2), basis)
+        counts = basis["asked"], basis["proved"], basis["reported"]
+        self.expect("census: each GPU counts once, and only real ones are reported", counts == (len(listed), 0, 2), basis)
         self.expect("census: a list contradicts nobody", basis["contradicted"] == 0, basis)
         command = ["locate", "--bundle", "bundles/gpu0.bundle", *self.not_abroad]
         self.expect("locate: an untrusted bundle does not pass", self.evidence.run(*command)["exit"] == 1, command)

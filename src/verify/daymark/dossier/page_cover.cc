@@ -43,9 +43,10 @@ std::string parties_html(const Dossier& dossier) {
   const Translated time =
       phrase::age_form.format_all(evidence::minute_in_words(dossier.as_of), age);
   std::string place;
-  for (const PlaceClaim& claim : dossier.place_claims)
+  for (const PlaceClaim& claim : dossier.place_claims) {
     place += (place.empty() ? "" : translated_html(phrase::group_separator)) +
              translated_html(claim.text);
+  }
   if (place.empty()) place = escape(dossier.place);
   if (!place.empty()) place = row(phrase::location_label, place);
   return "<dl>" + row(phrase::submitter_label, escape(dossier.submitter)) +

@@ -19,9 +19,10 @@ constexpr std::size_t quoted_bytes_max = 600;
 Translated joined(const std::vector<Translated>& parts, const Phrase& separator) {
   Translated out;
   for (const Translated& part : parts) {
-    for (std::size_t i = 0; i < out.size(); ++i)
+    for (std::size_t i = 0; i < out.size(); ++i) {
       out.at(i).append(out.at(i).empty() ? "" : separator.in(static_cast<Language>(i))) +=
           part.at(i);
+    }
   }
   return out;
 }

@@ -76,9 +76,10 @@ bool is_stale(const Error& reason) {
 /// Invalid answers get findings of their own, which no explanation of a difference covers.
 void add_invalid_answers(const StocktakeResult& judgement, Exhibit& out) {
   std::set<Errc> reasons;
-  for (const GpuResult& one : judgement.accelerators)
+  for (const GpuResult& one : judgement.accelerators) {
     if (one.standing == GpuStatus::refused && !basis_of(one).is_adverse())
       reasons.insert(one.reason.code);
+  }
   for (const stocktake::HostResult& one : judgement.hosts) {
     // Only the auditor can enter one compute challenge for two hosts.
     if (one.refused && one.reason.code != errc::stocktake_compute_twice)
@@ -92,9 +93,10 @@ void add_invalid_answers(const StocktakeResult& judgement, Exhibit& out) {
   const auto contradicted = std::ranges::find_if(judgement.accelerators, [](const GpuResult& one) {
     return one.is_extra && basis_of(one).strength() == Strength::contradicted;
   });
-  if (contradicted != judgement.accelerators.end())
+  if (contradicted != judgement.accelerators.end()) {
     out.findings.push_back(
         finding_of(Proof::stocktake, Bearing::denies, contradicted->reason.code));
+  }
 }
 
 /// Says how the first few groups of GPUs differ, so that a reader can assess an explanation.

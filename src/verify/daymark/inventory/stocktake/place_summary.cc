@@ -105,7 +105,7 @@ std::string place_and_date_summary(const StocktakeResult& result, Language langu
   const std::vector<ChallengeSummary>& all = result.challenges;
   const bool has_beacons =
       !all.empty() && std::ranges::count(all, 0U, &ChallengeSummary::beacons) == 0;
-  const std::string out =
+  std::string out =
       (has_beacons ? site_sentences(result, language) : phrase::untimed_text.format(language)) +
       region_sentences(result, language);
   const auto is_shown = [](const GpuResult& one) { return basis_of(one).shown() > 0; };

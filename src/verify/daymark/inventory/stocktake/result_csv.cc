@@ -39,9 +39,10 @@ std::string to_csv(const StocktakeResult& result, Language language) {
       result.accelerators, [](const GpuResult& one) { return one.location != nullptr; });
   out += has_regions ? ",region\r\n" : "\r\n";
   const std::string_view nvidia_root = result.rehearsal ? "rehearsal" : "NVIDIA";
-  for (const GpuResult& one : result.accelerators)
+  for (const GpuResult& one : result.accelerators) {
     out +=
         csv_line(one, language, one.signer == Signer::ascend ? "user" : nvidia_root, has_regions);
+  }
   return out;
 }
 
