@@ -22,10 +22,8 @@ INNER_KM = 6
 KM_PER_DEGREE = 111.2
 # The borders draw these territories as parts of other countries.
 PARENTS = {"BQ": "NL", "GF": "FR", "GP": "FR", "MQ": "FR", "RE": "FR", "SJ": "NO", "YT": "FR"}
-# Neither source has Matsu, Dongyin, Wuqiu, Pratas or the built-up reefs of the Spratly Islands, which are listed by control.
-OTHER_ISLANDS = {"TW": [(119.93, 26.16), (120.49, 26.37), (119.45, 24.99), (116.72, 20.70), (114.37, 10.38)],
-                 "CN": [(112.89, 9.55), (114.08, 10.92), (115.53, 9.90), (112.83, 8.86), (114.22, 10.21), (114.28, 9.72), (114.50, 9.91)],
-                 "MY": [(113.84, 7.37)], "PH": [(114.28, 11.05)], "VN": [(111.92, 8.64)]}
+# Neither source has Matsu, Dongyin, Wuqiu or Pratas.
+OTHER_ISLANDS = {"TW": [(119.93, 26.16), (120.49, 26.37), (119.45, 24.99), (116.72, 20.70)]}
 
 
 def distance_km(a: Place, b: Place) -> float:

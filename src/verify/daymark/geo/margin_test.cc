@@ -42,14 +42,13 @@ TEST_F(MarginTest, NoShippedCityIsOutsideItsCountry) {
 }
 
 TEST_F(MarginTest, LandThatTheLinesOmitIsUndecided) {
-  // Yangshan, Shengsi, Tuas, Heligoland, Lampedusa, Ceuta and Fiery Cross Reef.
+  // Yangshan, Shengsi, Tuas, Heligoland, Lampedusa and Ceuta.
   for (const auto& [place, code] : {std::pair(at(30.62, 122.06), "CN"),
                                     {at(30.72, 122.45), "CN"},
                                     {at(1.27, 103.62), "SG"},
                                     {at(54.18, 7.88), "DE"},
                                     {at(35.51, 12.6), "IT"},
-                                    {at(35.89, -5.32), "ES"},
-                                    {at(9.55, 112.89), "CN"}}) {
+                                    {at(35.89, -5.32), "ES"}}) {
     EXPECT_EQ(verdict(place, in({code}).without_margin()), Verdict::outside) << code;
     EXPECT_EQ(verdict(place, in({code})), Verdict::undecided) << code;
   }
