@@ -78,9 +78,10 @@ Outcome<Json> create_stocktake(Session& /*session*/, Question& question) {
   for (std::size_t i = 0; i < beacons; ++i) {
     DAYMARK_TRY(challenge.beacons.emplace_back(), read_given_beacon(question));
   }
+  DAYMARK_TRY(const UnixMillis now, question.time());
   BrowserRandom random;
   DAYMARK_TRY(const stocktake::NewStocktake created,
-              stocktake::create_stocktake(std::move(challenge), std::move(inventory), random));
+              stocktake::create_stocktake(std::move(challenge), std::move(inventory), random, now));
   return Json{{"challenge", to_hex(created.challenge_file)},
               {"list", to_hex(created.list_file)},
               {"farSites", stocktake::sites_far_from_beacons(created.challenge)},

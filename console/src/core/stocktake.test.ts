@@ -1,6 +1,7 @@
 // The module and the program get the same files, and must give the same bytes.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
@@ -20,7 +21,12 @@ class Audit extends AuditFolder {
   file = (name: string): NamedFile => [name, this.read(name)];
 
   /** The module creates s.challenge and s.list. */
-  create(reading: Reading | string, sites: string[] = [], beacons: Beacon[] = []) {
+  create(
+    reading: Reading | string,
+    sites: string[] = [],
+    beacons: Beacon[] = [],
+    now = Date.now(),
+  ) {
     const given: Reading =
       typeof reading === 'string' ? [this.file(reading), [], [], '', false] : reading;
     const { challenge, list } = ask(
@@ -31,6 +37,7 @@ class Audit extends AuditFolder {
       Date.now() + hour,
       sites,
       beacons,
+      now,
     );
     this.write('s.challenge', fromHex(challenge));
     this.write('s.list', fromHex(list));
@@ -141,6 +148,19 @@ const cases: [
   ['%PDF-1.7', 'encoding_not_text'],
   ['', 'shipping_empty'],
 ];
+
+test('stocktake: a challenge that is made before its window has the scheduled nonce', () => {
+  const audit = new Audit();
+  audit.write('gpus.csv', 'Serial,Model\n1650522000001,H20\n');
+  for (const isEarly of [false, true]) {
+    audit.create('gpus.csv', [], [], Date.now() - (isEarly ? 2 * hour : 0));
+    const [, , nonce] = decode(audit.read('s.challenge')) as Bytes[];
+    const [, salt] = decode(audit.read('s.list')) as Bytes[];
+    assert.ok(nonce && salt);
+    const scheduled = createHash('sha256').update('daymark stocktake scheduled v1\0').update(salt);
+    assert.equal(scheduled.digest().equals(nonce), isEarly);
+  }
+});
 
 test('stocktake: module and program read inventory files alike', () => {
   const audit = new Audit();

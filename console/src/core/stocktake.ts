@@ -41,7 +41,15 @@ export type Strength = 'proved' | 'reported' | 'not_shown' | 'contradicted';
 export interface StocktakeQuestions {
   readInventory: [Reading, Inventory];
   createStocktake: [
-    [...Reading, title: string, from: number, until: number, sites: string[], beacons: Beacon[]],
+    [
+      ...Reading,
+      title: string,
+      from: number,
+      until: number,
+      sites: string[],
+      beacons: Beacon[],
+      now: number,
+    ],
     { challenge: string; list: string; otherSites: string[]; farSites: string[] },
   ];
   stocktakeFileKind: [[file: NamedFile], FileKind | 'other'];

@@ -59,7 +59,7 @@ async function create(reading: Reading, keys: File[], value: Values) {
   );
   const sites = linesOf(value('sites').replace(/[，＝]/g, (mark) => mark.normalize('NFKC')));
   const files = await withVerifier((verifier) =>
-    verifier.ask('createStocktake', ...reading, value('title'), from, until, sites, beacons),
+    verifier.ask('createStocktake', ...reading, value('title'), from, until, sites, beacons, now),
   );
   // The first bytes of the hash tell the files of two challenges with the same title apart.
   const stem = `${fileStem(value('title'))}-${toHex(sha256(fromHex(files.challenge))).slice(0, 4)}`;
