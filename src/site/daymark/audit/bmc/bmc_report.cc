@@ -31,6 +31,16 @@ std::string problem_lines(const BmcResult& result, Language language) {
   return out + "    " + phrase::kept_earlier.format(language) + "\n";
 }
 
+nlohmann::ordered_json problems_json(const BmcResult& result, Language language) {
+  auto out = nlohmann::ordered_json::array();
+  for (const Failure& problem : result.problems) {
+    out.push_back({{"code", static_cast<unsigned>(problem.error.code)},
+                   {"name", entry_of(problem.error.code).name},
+                   {"text", describe(problem, language)}});
+  }
+  return out;
+}
+
 }  // namespace
 
 bool is_complete(std::span<const BmcResult> results) {
@@ -66,19 +76,13 @@ std::string to_json(std::span<const BmcResult> results, Language language) {
   using nlohmann::ordered_json;
   ordered_json out{{"complete", is_complete(results)}, {"bmcs", ordered_json::array()}};
   for (const BmcResult& one : results) {
-    ordered_json problems = ordered_json::array();
-    for (const Failure& problem : one.problems) {
-      problems.push_back({{"code", static_cast<unsigned>(problem.error.code)},
-                          {"name", entry_of(problem.error.code).name},
-                          {"text", describe(problem, language)}});
-    }
     out["bmcs"].push_back({{"host", one.host},
                            {"address", one.origin},
                            {"file", one.file.empty() ? ordered_json() : ordered_json(one.file)},
                            {"kept_earlier", one.is_earlier},
                            {"gpus", one.gpus},
                            {"reports", one.reports},
-                           {"problems", std::move(problems)}});
+                           {"problems", problems_json(one, language)}});
   }
   return out.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
 }

@@ -224,7 +224,7 @@ Outcome<void> read_scontrol_text(std::string_view text, ClusterNodes& nodes) {
   for (ToolLines line(text); line.next();) {
     if (trim(line.text()).starts_with("NodeName=")) {
       if (record) DAYMARK_CHECK(take_scontrol_record(*record, gres, nodes));
-      record = ScontrolRecord{.line = line.number(), .name = {}, .state = {}, .gres = {}};
+      record.emplace().line = line.number();
     }
     if (record && line.text().contains('=') && !is_wrapper_line(line.text())) {
       record->take_fields(line.text());
