@@ -58,7 +58,7 @@ Outcome<std::vector<locate::Location>> locations_of(const LocateOptions& options
                                                     const locate::LocationQuery& query,
                                                     const geo::PlaceNames& names,
                                                     const Session& session) {
-  if (!options.records.empty()) return locate_records(options, query, names);
+  if (!options.records.empty()) return locate_records(options, query, names, session);
   DAYMARK_TRY(auto observations, observe_gpus(options, query.speed, session));
   for (locate::Observation& one : observations)
     one.faults = options.faults.value_or(one.faults);

@@ -58,9 +58,10 @@ void add_country_options(CLI::App& command, LocateOptions& options);
 [[nodiscard]] Outcome<Exit> locate_node(const LocateOptions& options, const Session& session);
 /// --chip, --all, --bundle, --record and --results.
 [[nodiscard]] Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session);
-/// Verifies --record.
+/// Verifies --record, and warns about each invalid answer.
 [[nodiscard]] Outcome<std::vector<locate::Location>> locate_records(
-    const LocateOptions& options, const locate::LocationQuery& query, const geo::PlaceNames& names);
+    const LocateOptions& options, const locate::LocationQuery& query, const geo::PlaceNames& names,
+    const Session& session);
 /// Reads and verifies --results.
 [[nodiscard]] Outcome<locate::Observation> observe_results(const LocateOptions& options,
                                                            locate::Speed speed);

@@ -6,6 +6,7 @@
 #include "daymark/dossier/inputs.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/inventory/stocktake/record.h"
+#include "daymark/inventory/stocktake/record_locations.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/stocktake_testing.h"
@@ -66,6 +67,24 @@ class DossierHistory : public ::testing::Test {
 
   [[nodiscard]] Dossier made() const { return dossier_of(files_, options_); }
 
+  /// What `locate --record` says about the same files.
+  [[nodiscard]] stocktake::RecordLocations located(const std::vector<std::string>& records) {
+    const auto saved = [&](const std::string& name, ByteView bytes) {
+      const std::string path = directory_.path() + "/" + name;
+      EXPECT_TRUE(write_text(path, text_of(bytes)));
+      return path;
+    };
+    stocktake::CompareFilesOptions input;
+    for (const std::string& name : records)
+      input.files.push_back(saved(name, files_[name]));
+    for (const auto& [name, key] : options_.trust.keys)
+      input.trust.push_back(saved(name, key));
+    input.simulation_root = saved("root.pem", bytes_of(stocktake::testing::maker().root()));
+    input.reader.query.zone = options_.place.value().zone;
+    input.reader.place_names = std::make_shared<const geo::PlaceNames>();
+    return stocktake::locate_in_records(std::move(input), options_.as_of).value();
+  }
+
   [[nodiscard]] State place() const { return line_in(made(), Proof::place).state; }
 
   stocktake::testing::TestBeacon singapore_ =
@@ -95,6 +114,9 @@ TEST_F(DossierHistory, ADamagedMeasurementIsInvalidEvidence) {
   EXPECT_EQ(adverse_files(dossier), 1);
   EXPECT_TRUE(to_text(dossier, Language::english).contains("measurement in the answer is damaged"));
   EXPECT_TRUE(to_text(dossier, Language::english).contains("The invalid answers are: n1.answer"));
+  const auto invalid = located({"0.record"}).invalid_answers;
+  ASSERT_EQ(invalid.size(), 1);
+  EXPECT_EQ(invalid[0].answer, "n1.answer");
 }
 
 TEST_F(DossierHistory, ADeclaredMoveDiffersUntilItIsMeasured) {
@@ -104,6 +126,9 @@ TEST_F(DossierHistory, ADeclaredMoveDiffersUntilItIsMeasured) {
     listed_site_ = second_site;
     add_record(1, "A1", "key", singapore_);
     files_["1.record"].back() ^= 1;
+    const evidence::Basis basis = basis_of(located({"0.record", "1.record"}).locations.at(0));
+    EXPECT_TRUE(basis.is_adverse());
+    EXPECT_EQ(basis.strength() == evidence::Strength::contradicted, place() == State::contradicted);
     return place();
   };
   EXPECT_EQ(place_with("west", "west"), State::contradicted);

@@ -20,11 +20,24 @@ struct Sighting {
   bool is_from_bmc = false;
 };
 
+/// A measurement from before a declared move contradicts nobody.
+void mark_declared_move(const std::string& name, const evidence::DeviceHistory& history,
+                        Sighting& one) {
+  if (!one.location || !basis_of(*one.location).is_adverse() ||
+      !history.has_declared_move(name, *one.file))
+    return;
+  auto moved = std::make_shared<locate::Location>(*one.location);
+  moved->doubts.push_back(locate::EvidenceDoubt::moved);
+  moved->sentence = phrase::moved_since.format_all(moved->sentence);
+  one.location = std::move(moved);
+}
+
 const locate::Location* deciding_location(const std::string& name, std::span<const Sighting> all,
                                           const evidence::DeviceHistory& history) {
   const auto rank = [](const locate::Location& one) {
     const evidence::Basis basis = basis_of(one);
-    return std::tuple(basis.is_adverse(), basis.shown(), one.observation.as_of);
+    return std::tuple(basis.strength() == evidence::Strength::contradicted, basis.is_adverse(),
+                      basis.shown(), one.observation.as_of);
   };
   const locate::Location* out = nullptr;
   for (const Sighting& one : all) {
@@ -65,18 +78,27 @@ void note_superseded(std::span<const Sighting> all, locate::Location& current) {
       evidence::minute_in_words(earlier->location->observation.as_of));
 }
 
+void add_invalid_answers(const StocktakeResult& result, const std::string& file,
+                         std::vector<InvalidAnswer>& out) {
+  for (const HostResult& host : result.hosts) {
+    if (host.refused || host.reason.code == errc::stocktake_bad_receipt)
+      out.push_back({file, host.file, host.reason});
+  }
+}
+
 }  // namespace
 
-Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions options,
-                                                         UnixMillis now) {
+Outcome<RecordLocations> locate_in_records(CompareFilesOptions options, UnixMillis now) {
   const std::vector<std::string> files = std::exchange(options.files, {});
   evidence::DeviceHistory history(now + minutes(5));
   std::map<std::string, std::vector<Sighting>> sightings;
+  RecordLocations out;
   for (const std::string& file : files) {
     if (!is_stocktake_record(file)) return refuse(errc::stocktake_record, file);
     options.files = {file};
     DAYMARK_TRY(const StocktakeResult result, compare_files(options, now));
     add_to_history(result, file, history);
+    add_invalid_answers(result, file, out.invalid_answers);
     const std::vector<std::string> names = gpu_names_of(result);
     for (std::size_t i = 0; i < names.size(); ++i) {
       const GpuResult& one = result.accelerators[i];
@@ -86,10 +108,11 @@ Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions opt
   follow_relabelled(history, sightings);
   DAYMARK_TRY(const locate::Location unknown,
               locate::find_location({}, options.reader.query, *options.reader.place_names));
-  std::vector<locate::Location> out;
-  for (const auto& [name, all] : sightings) {
+  for (auto& [name, all] : sightings) {
+    for (Sighting& one : all)
+      mark_declared_move(name, history, one);
     const locate::Location* const found = deciding_location(name, all, history);
-    locate::Location& one = out.emplace_back(found == nullptr ? unknown : *found);
+    locate::Location& one = out.locations.emplace_back(found == nullptr ? unknown : *found);
     one.observation.target = one.verdict.target = name;
     if (found == nullptr) {
       const bool has_bmc = std::ranges::any_of(all, &Sighting::is_from_bmc);

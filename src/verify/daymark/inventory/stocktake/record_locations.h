@@ -1,17 +1,30 @@
 // Says where GPUs are now, from the records of stocktakes.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "daymark/inventory/stocktake/compare_files.h"
 
 namespace daymark::stocktake {
 
+/// An answer in a record that was rejected, wholly or in part.
+struct InvalidAnswer {
+  std::string record;
+  std::string answer;
+  Error reason;
+};
+
+struct RecordLocations {
+  std::vector<locate::Location> locations;
+  std::vector<InvalidAnswer> invalid_answers;
+};
+
 /// Verifies each of `options.files` as a record, and returns one location for each GPU, sorted by
 /// name. It is the one that decides in the GPU's history. The location is unknown if the newest
 /// record does not show the GPU, or no beacon measured its own host. `options.reader` must have
 /// place names. Errors: errc::stocktake_record, and those of compare_files.
-[[nodiscard]] Outcome<std::vector<locate::Location>> locate_in_records(CompareFilesOptions options,
-                                                                       UnixMillis now);
+[[nodiscard]] Outcome<RecordLocations> locate_in_records(CompareFilesOptions options,
+                                                         UnixMillis now);
 
 }  // namespace daymark::stocktake

@@ -172,9 +172,13 @@ evidence::Basis basis_of(const Location& location) {
   using enum evidence::Source;
   using evidence::Basis;
   const Observation& seen = location.observation;
-  const auto is_about_time = [](EvidenceDoubt one) { return one != EvidenceDoubt::untrusted; };
+  const auto is_about_time = [](EvidenceDoubt one) {
+    return one == EvidenceDoubt::too_old || one == EvidenceDoubt::future;
+  };
   if (std::ranges::any_of(location.doubts, is_about_time)) return Basis::not_shown();
   if (location.verdict.verdict == geo::Verdict::outside) {
+    if (std::ranges::count(location.doubts, EvidenceDoubt::moved) > 0)
+      return Basis::differs(host, seen.as_of);
     // Pings are unsigned, and measure an address that need not be the GPU's host.
     if (seen.method == Method::ping) return Basis::differs(third_party, seen.as_of);
     return seen.is_trusted ? Basis::contradicted(third_party, seen.as_of)

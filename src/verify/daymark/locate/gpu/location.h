@@ -29,7 +29,7 @@ struct NamedCircle {
 };
 
 /// Why a measurement does not count, whatever it shows.
-enum class EvidenceDoubt : std::uint8_t { untrusted, too_old, future };
+enum class EvidenceDoubt : std::uint8_t { untrusted, too_old, future, moved };
 
 struct Location {
   Observation observation;

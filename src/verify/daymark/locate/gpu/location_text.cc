@@ -175,7 +175,7 @@ Json LocationPrinter::json(const Location& location) const {
   }
   out["summary"] = in_language(location.sentence, language);
   out["basis"] = to_json(basis_of(location));
-  constexpr std::array doubts{"untrusted", "too_old", "future"};
+  constexpr std::array doubts{"untrusted", "too_old", "future", "moved"};
   out["doubts"] = Json::array();
   for (const EvidenceDoubt doubt : location.doubts)
     out["doubts"].push_back(doubts.at(static_cast<std::size_t>(doubt)));
