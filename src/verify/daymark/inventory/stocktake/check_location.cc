@@ -83,7 +83,8 @@ void check_time(const Challenge& challenge, const std::vector<RoundTrip>& measur
   if (!measurements.empty()) {
     const RoundTrip& first = *std::ranges::min_element(measurements, {}, &RoundTrip::time);
     out.time = first.time;
-    if (first.time + first.clock_error < challenge.from)
+    // Hosts answer as soon as the window opens, so a slightly slow beacon would reject them all.
+    if (first.time + first.clock_error + clock_tolerance < challenge.from)
       out.time_reason.code = errc::stocktake_early;
     if (first.time - first.clock_error > challenge.until)
       out.time_reason.code = errc::stocktake_late;

@@ -164,7 +164,13 @@ bool is_site_unchecked(const GpuResult& one) {
 }
 
 UnixMillis start_of(const StocktakeResult& result) {
-  return std::ranges::min_element(result.challenges, {}, &ChallengeSummary::from)->from;
+  const UnixMillis from =
+      std::ranges::min_element(result.challenges, {}, &ChallengeSummary::from)->from;
+  // If a trusted beacon dates all answers before the window, the auditor's clock was fast.
+  UnixMillis last_answer{};
+  for (const GpuResult& one : result.accelerators)
+    if (one.timing && one.is_date_proved) last_answer = std::max(last_answer, one.time);
+  return last_answer.value == 0 ? from : std::min(from, last_answer);
 }
 
 std::vector<std::string> gpu_names_of(const StocktakeResult& result) {
@@ -180,12 +186,13 @@ std::vector<std::string> gpu_names_of(const StocktakeResult& result) {
 void add_to_history(const StocktakeResult& result, const std::string& file,
                     evidence::DeviceHistory& history) {
   using enum evidence::DeviceClaim;
+  const UnixMillis start = start_of(result);
   const bool checks_sites = std::ranges::all_of(result.challenges, &ChallengeSummary::checks_place);
   const std::vector<std::string> names = gpu_names_of(result);
   for (std::size_t i = 0; i < names.size(); ++i) {
     const GpuResult& one = result.accelerators[i];
     const Basis basis = basis_of(one);
-    const UnixMillis time = basis.time().value == 0 ? start_of(result) : basis.time();
+    const UnixMillis time = basis.time().value == 0 ? start : basis.time();
     const std::string site = normal_site(one.listed_hall);
     if (one.location) {
       const locate::Observation& seen = one.location->observation;

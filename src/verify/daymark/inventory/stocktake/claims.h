@@ -43,7 +43,7 @@ void apply_reader_choices(const ReaderChoices& reader, StocktakeResult& result);
 /// True if the list names a site that could not be compared with the answer.
 [[nodiscard]] bool is_site_unchecked(const GpuResult& one);
 
-/// When the first window opened.
+/// When the first window opened, or the proved time of the last answer if that is earlier.
 [[nodiscard]] UnixMillis start_of(const StocktakeResult& result);
 
 /// Names each entry by its serial, or else its UUID. GPUs that are missing from a listed server

@@ -58,6 +58,34 @@ TEST(Claims, APlaceIsAtMostReportedAndNeedsABeaconAndARadius) {
   }
 }
 
+TEST(Claims, TheFirstLineExplainsTroubleWithBeacons) {
+  const TestBeacon distant = beacon_at(2, {500'000'000, 0});
+  const auto line_with = [&](std::optional<UnixMillis> time_at_home, bool trusts_home) {
+    Stocktake take({"A1"});
+    take.challenge.beacons = {beacon_at_home().entry, distant.entry};
+    take.challenge.halls = {{"home", {}, 500}};
+    const TestHost both{"n1",
+                        "home",
+                        devices_of({"A1"}),
+                        nullptr,
+                        {{&distant, noon, 80}, {&beacon_at_home(), time_at_home.value_or(noon)}}};
+    const TestHost one{"n1", "home", devices_of({"A1"}), nullptr, {{&distant, noon, 80}}};
+    take.answer(time_at_home ? both : one);
+    ReaderChoices reader;
+    reader.place_names = std::make_shared<const geo::PlaceNames>();
+    reader.beacons = {distant.entry.key};
+    if (trusts_home) reader.beacons.push_back(beacon_at_home().entry.key);
+    StocktakeResult result = take.judge();
+    apply_reader_choices(reader, result);
+    return summary_of(result, Language::english);
+  };
+  EXPECT_FALSE(std::regex_search(line_with(noon, true), std::regex("clocks|no valid|rest on")));
+  EXPECT_TRUE(line_with(noon + hours(8), true).contains("differ by 480 minutes"));
+  EXPECT_TRUE(line_with(noon, false).contains("regions rest on those that you trust"));
+  EXPECT_TRUE(line_with({}, true).contains(beacon_at_home().entry.name +
+                                           " has no valid measurement for 1 GPU "));
+}
+
 TEST(Claims, AHostThatAvoidsTheBeaconsIsNotPresent) {
   for (const std::vector<Site>& halls : {std::vector<Site>{}, std::vector<Site>{{"home", {}, 0}}}) {
     Stocktake take({"A1"});

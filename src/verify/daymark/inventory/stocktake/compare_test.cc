@@ -428,9 +428,9 @@ TEST(InventoryComparison, AnswersOutsideTheWindowAreRefused) {
     take.answer({"n1", "north", {{"A1"}}, nullptr, {near("north", time)}});
     return told(take.judge(), "A1");
   };
-  // A beacon's clock is accurate to 20 ms.
-  EXPECT_EQ(at(noon - minutes(5) - Millis{21}), "refused stocktake_early");
-  EXPECT_EQ(at(noon - minutes(5) - Millis{20}), "present stocktake_signed");
+  // A beacon's clock is accurate to 20 ms, and may be five minutes behind the auditor's.
+  EXPECT_EQ(at(noon - minutes(10) - Millis{21}), "refused stocktake_early");
+  EXPECT_EQ(at(noon - minutes(10) - Millis{20}), "present stocktake_signed");
   EXPECT_EQ(at(noon + minutes(5) + Millis{20}), "present stocktake_signed");
   EXPECT_EQ(at(noon + minutes(5) + Millis{21}), "refused stocktake_late");
 }

@@ -1,9 +1,11 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "daymark/inventory/stocktake/answer_timing.h"
+#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/place_summary_internal.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -20,6 +22,10 @@ struct RegionGroup {
   const GpuResult* widest = nullptr;
   std::size_t count = 0;
 };
+
+Translated gpus_in_words(std::size_t count) {
+  return phrase::counted_gpus.format_all(count, count == 1 ? "" : "s");
+}
 
 double circle_km(const GpuResult& one) {
   return one.location->circle ? one.location->circle->radius_km : 0;
@@ -58,15 +64,16 @@ std::string region_sentences(const StocktakeResult& result, Language language) {
     if (++named > regions_named_max) {
       others += group.count;
     } else {
-      out +=
-          phrase::region_text.format(language, group.count, region_words(*group.widest, language));
+      out += phrase::region_text.format(language, gpus_in_words(group.count),
+                                        region_words(*group.widest, language));
     }
   }
   if (others > 0) out += phrase::other_regions_text.format(language, others);
   const auto unlocated = std::ranges::count_if(
       result.accelerators, [](const GpuResult& one) { return is_row(one) && !one.location; });
   if (result.has_zone && unlocated > 0)
-    out += phrase::zone_not_shown_text.format(language, unlocated);
+    out += phrase::zone_not_shown_text.format(language,
+                                              gpus_in_words(static_cast<std::size_t>(unlocated)));
   return out;
 }
 
@@ -83,13 +90,54 @@ std::string site_sentences(const StocktakeResult& result, Language language) {
   }
   std::string out;
   if (const std::size_t count = all.count(evidence::Strength::contradicted); count > 0)
-    out += phrase::site_contradicted_text.format(language, count);
-  if (all.differing() > 0) out += phrase::site_differs_text.format(language, all.differing());
+    out += phrase::site_contradicted_text.format(language, gpus_in_words(count));
+  if (all.differing() > 0)
+    out += phrase::site_differs_text.format(language, gpus_in_words(all.differing()));
   if (all.shown() > 0)
-    out += phrase::place_reported_text.format(language, all.shown(), std::ceil(km));
+    out += phrase::place_reported_text.format(language, gpus_in_words(all.shown()), std::ceil(km));
   if (!out.empty()) return out;
   const bool has_bmcs = std::ranges::any_of(result.accelerators, &GpuResult::is_from_bmc);
   return (has_bmcs ? phrase::collector_text : phrase::place_not_shown_text).format(language);
+}
+
+bool is_far_without(const GpuResult& one, const ListeningBeacon& beacon) {
+  return one.reason.code == errc::stocktake_far && one.timing &&
+         std::ranges::count(one.timing->round_trips, beacon.key, &RoundTrip::beacon) == 0;
+}
+
+std::string silent_beacon_sentences(const StocktakeResult& result, Language language) {
+  std::string out;
+  std::set<std::string> named;
+  for (const ChallengeSummary& challenge : result.challenges) {
+    for (const ListeningBeacon& beacon : challenge.beacon_list) {
+      const auto lacks_it = [&](const GpuResult& one) { return is_far_without(one, beacon); };
+      const auto count =
+          static_cast<std::size_t>(std::ranges::count_if(result.accelerators, lacks_it));
+      if (count > 0 && named.insert(beacon.name).second)
+        out += phrase::silent_beacon_text.format(language, beacon.name, gpus_in_words(count));
+    }
+  }
+  return out;
+}
+
+/// Explains why a region can be much wider than the distance from the site.
+std::string wide_region_sentences(const StocktakeResult& result, Language language) {
+  Millis spread{};
+  bool omits_beacon = false;
+  for (const GpuResult& one : result.accelerators) {
+    if (!one.location) continue;
+    const std::vector<RoundTrip>& trips = one.timing->round_trips;
+    const auto [first, last] = std::ranges::minmax(trips, {}, &RoundTrip::time);
+    if (one.location->observation.measurements.size() < trips.size()) {
+      omits_beacon = true;
+    } else {
+      spread = std::max(spread, last.time - first.time);
+    }
+  }
+  std::string out = omits_beacon ? phrase::trusted_regions_text.format(language) : "";
+  if (spread > minutes(5))
+    out += phrase::beacon_clocks_text.format(language, spread.value / minutes(1).value);
+  return out;
 }
 
 }  // namespace
@@ -107,7 +155,8 @@ std::string place_and_date_summary(const StocktakeResult& result, Language langu
       !all.empty() && std::ranges::count(all, 0U, &ChallengeSummary::beacons) == 0;
   std::string out =
       (has_beacons ? site_sentences(result, language) : phrase::untimed_text.format(language)) +
-      region_sentences(result, language);
+      region_sentences(result, language) + wide_region_sentences(result, language) +
+      silent_beacon_sentences(result, language);
   const auto is_shown = [](const GpuResult& one) { return basis_of(one).shown() > 0; };
   const auto is_undated = [&](const GpuResult& one) {
     return is_shown(one) && !one.is_date_proved;

@@ -145,7 +145,7 @@ TEST(StocktakeResult, ThePageSaysWhatItCantShow) {
     return out;
   };
   StocktakeResult out = complete();
-  EXPECT_TRUE(limits(out).contains("nothing shows where they were made"));
+  EXPECT_TRUE(limits(out).contains("nothing shows where the GPUs are"));
   EXPECT_TRUE(limits(out).contains("1 of 1 answers were not seen by any beacon"));
   EXPECT_TRUE(limits(out).contains("1 GPUs signed nothing"));
   out.hosts[0].time = UnixMillis{500};
