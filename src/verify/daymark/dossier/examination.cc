@@ -41,6 +41,16 @@ Outcome<internal::ParsedOptionFiles> parse_option_files(const OptionFiles& files
   return out;
 }
 
+/// A file that locates some of the dossier's GPUs needs no remark about its other GPUs.
+void drop_other_places(std::vector<Finding>& findings) {
+  const auto is_own = [](const Finding& one) {
+    return one.proof == Proof::place && one.reason != errc::dossier_other_chips;
+  };
+  if (std::ranges::none_of(findings, is_own)) return;
+  std::erase_if(findings,
+                [&](const Finding& one) { return one.proof == Proof::place && !is_own(one); });
+}
+
 class Examination {
  public:
   Examination(const Folder& folder, const ExamineOptions& options,
@@ -94,6 +104,7 @@ class Examination {
       internal::follow_relabelled_keys(context_.history, exhibit);
       for (Finding& finding : exhibit.findings)
         internal::restrict_to_dossier(finding, subject, context_.options);
+      drop_other_places(exhibit.findings);
       internal::apply_history(context_.history, exhibit);
     }
     return {std::move(out_), std::move(subject)};
@@ -111,7 +122,12 @@ class Examination {
     out.sha256 = crypto::sha256(*content);
     out.size = content->size();
     out.kind = recognise(*content);
-    if (content->empty()) out.problem = errc::dossier_file_empty;
+    if (content->empty()) {
+      out.problem = errc::dossier_file_empty;
+      // A failed copy must not leave older evidence in force unnoticed.
+      if (name.ends_with(".record")) out.kind = FileKind::stocktake_record;
+      if (name.ends_with(".bundle")) out.kind = FileKind::bundle;
+    }
     if (out.kind == FileKind::secret_key) out.problem = errc::dossier_secret;
     if (std::ranges::find(supporting_kinds, out.kind) != supporting_kinds.end()) {
       context_.parts[out.kind].emplace_back(name, *std::move(content));

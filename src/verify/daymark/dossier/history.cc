@@ -44,7 +44,8 @@ void note_cleared_place(const evidence::DeviceHistory& history, const Finding& f
   });
   if (count == 0) return;
   exhibit.notes.push_back(phrase::cleared_place_note.format_all(
-      evidence::minute_in_words(finding.as_of), count, finding.words));
+      evidence::minute_in_words(finding.as_of), count, finding.words, count == 1 ? "" : "s",
+      count == 1 ? "was" : "were"));
 }
 
 void add_replaced_keys(const evidence::DeviceHistory& history, Exhibit& exhibit) {
@@ -79,6 +80,18 @@ void add_declared_moves(const evidence::DeviceHistory& history, Exhibit& exhibit
   exhibit.findings.insert(exhibit.findings.end(), moves.begin(), moves.end());
 }
 
+/// A wrong clock is an honest mistake, which a repeat of the whole stocktake settles.
+void settle_mistimed_answers(Exhibit& exhibit) {
+  const auto count = std::ranges::find(exhibit.findings, Proof::stocktake, &Finding::proof);
+  if (count == exhibit.findings.end() || count->reason != errc::dossier_superseded ||
+      !count->supports.empty())
+    return;
+  for (Finding& one : exhibit.findings) {
+    if (one.reason == errc::stocktake_early || one.reason == errc::stocktake_late)
+      one.bearing = Bearing::open;
+  }
+}
+
 }  // namespace
 
 void follow_relabelled_keys(const evidence::DeviceHistory& history, Exhibit& exhibit) {
@@ -109,6 +122,7 @@ void apply_history(const evidence::DeviceHistory& history, Exhibit& exhibit) {
       return true;
     });
   }
+  settle_mistimed_answers(exhibit);
   add_replaced_keys(history, exhibit);
   add_declared_moves(history, exhibit);
   if (relabelled.supports.empty()) return;

@@ -1,6 +1,7 @@
 // Several stocktakes of the same GPUs in one dossier.
 #include <gtest/gtest.h>
 
+#include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/inputs.h"
@@ -37,7 +38,7 @@ class DossierHistory : public ::testing::Test {
     stocktake::testing::Stocktake take({serial});
     take.list.accelerators.at(0).hall = listed_site_;
     take.challenge.expected = stocktake::hash_serials(take.list);
-    take.challenge.from = noon + hours(hour);
+    take.challenge.from = noon + hours(hour) + auditor_clock_error_;
     take.challenge.until = take.challenge.from + minutes(5);
     take.challenge.beacons = {singapore_.entry, chengdu_.entry};
     if (!listed_site_.empty()) {
@@ -49,7 +50,7 @@ class DossierHistory : public ::testing::Test {
                  listed_site_,
                  {{serial, true, key}},
                  nullptr,
-                 {{&beacon, take.challenge.from, 0.02}}});
+                 {{&beacon, noon + hours(hour), 0.02}}});
     const std::string name = std::to_string(hour) + ".record";
     const std::string path = directory_.path() + "/" + name;
     PosixCalls calls;
@@ -95,6 +96,7 @@ class DossierHistory : public ::testing::Test {
   FolderInMemory files_;
   ExamineOptions options_;
   std::string listed_site_;
+  Millis auditor_clock_error_{};
 };
 
 TEST_F(DossierHistory, AReplacedCardIsOneDifference) {
@@ -142,8 +144,39 @@ TEST_F(DossierHistory, AnUnusableFileIsNamedAndChangesNoCheck) {
   add_record(0, "A1", "key", singapore_);
   files_.put("1.record", "").put("answers.json", R"({"format": "daymark answers v1", "by)");
   EXPECT_TRUE(to_text(made(), Language::english).contains("1.record: The file is empty."));
-  EXPECT_EQ(adverse_files(made()), 1);
+  EXPECT_EQ(adverse_files(made()), 2);
   EXPECT_EQ(place(), State::declared);
+}
+
+TEST_F(DossierHistory, ARepeatSettlesAStocktakeWithAWrongClock) {
+  for (const Millis error : {hours(5), hours(-5), days(30)}) {
+    auditor_clock_error_ = error;
+    add_record(0, "A1", "key", singapore_);
+    add_record(1, "A1", "key", singapore_);
+    EXPECT_GT(adverse_files(made()), 0) << error.value;
+    EXPECT_EQ(place(), State::missing) << error.value;
+    auditor_clock_error_ = {};
+    add_record(1, "A1", "key", singapore_);
+    EXPECT_EQ(adverse_files(made()), 0) << error.value;
+    EXPECT_EQ(place(), State::declared) << error.value;
+  }
+}
+
+TEST_F(DossierHistory, ACertificateContradictsTheModelOnTheDossiersList) {
+  add_record(0, "A1", "key", singapore_);
+  options_.serials = {{"A1", "B200"}};
+  EXPECT_EQ(line_in(made(), Proof::genuine).state, State::contradicted);
+  options_.serials = {{"A1", "H200"}};
+  EXPECT_EQ(line_in(made(), Proof::genuine).state, State::differs);
+}
+
+TEST_F(DossierHistory, ALocationIsSaidToBeNotShownOnceAndWithItsDate) {
+  options_.serials = {{"A1", ""}, {"A2", ""}};
+  options_.trust.keys.clear();
+  add_record(0, "A1", "key", chengdu_);
+  const std::string text = to_text(made(), Language::english);
+  EXPECT_TRUE(text.contains("it is not shown that the hosts of all 2 GPUs are not in")) << text;
+  EXPECT_TRUE(text.contains("The measurement of " + to_rfc3339(noon).substr(0, 10))) << text;
 }
 
 TEST_F(DossierHistory, TheCommandForARecordTrustsTheSameBeacons) {

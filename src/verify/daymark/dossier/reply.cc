@@ -33,6 +33,10 @@ Translated lower_title(Proof proof) {
   return out;
 }
 
+std::string day_in_words(UnixMillis time) {
+  return time.value == 0 ? "–" : to_rfc3339(time).substr(0, 10);
+}
+
 Translated quoted(Translated text) {
   const bool is_long = std::ranges::any_of(
       text, [](const std::string& one) { return one.size() > quoted_bytes_max; });
@@ -140,23 +144,22 @@ class Reply {
     if (!facts.empty()) out_.push_back(form.format_all(joined(facts, phrase::group_separator)));
   }
 
-  /// Adds one part for each state in which a GPU is.
+  /// Says for how many GPUs the claim is contradicted, not shown, reported and proved.
   void add_claim(const Line& line, const Phrase& fact, const Translated& place,
                  std::vector<Translated>& parts) const {
     if (!line.basis) return;
-    const UnixMillis time = line.basis->time();
-    const std::string day = time.value == 0 ? "–" : to_rfc3339(time).substr(0, 10);
+    const std::string day = day_in_words(line.basis->time());
     const Translated doubt = line.is_date_reported ? phrase::date_reported : Translated{};
-    for (const State state : states_from_worst) {
+    if (const std::size_t count = count_of(line, State::contradicted); count > 0)
+      parts.push_back(phrase::claim_contradicted.format_all(say(fact, count, place)));
+    const std::size_t not_shown = count_of(line, State::differs) +
+                                  count_of(line, State::explained) + count_of(line, State::missing);
+    if (not_shown > 0)
+      parts.push_back(phrase::claim_not_shown.format_all(say(fact, not_shown, place)));
+    for (const State state : {State::declared, State::proved}) {
       if (count_of(line, state) == 0) continue;
       const Translated claim = say(fact, count_of(line, state), place);
-      if (state == State::proved || state == State::declared) {
-        parts.push_back(phrase::claim_shown.format_all(claim, title_of(state), day, doubt));
-      } else if (state == State::contradicted) {
-        parts.push_back(phrase::claim_contradicted.format_all(claim));
-      } else {
-        parts.push_back(phrase::claim_not_shown.format_all(claim));
-      }
+      parts.push_back(phrase::claim_shown.format_all(claim, title_of(state), day, doubt));
     }
   }
 
@@ -171,8 +174,9 @@ class Reply {
     sentence[0].front() = ascii_upper(sentence[0].front());
     out_.push_back(std::move(sentence));
     const std::vector<Ground>& grounds = find(Proof::place)->grounds;
-    if (!grounds.empty() && grounds.front().finding.bearing == Bearing::denies)
-      out_.push_back(phrase::reply_measured.format_all(grounds.front().finding.words));
+    if (grounds.empty() || grounds.front().finding.bearing != Bearing::denies) return;
+    const Finding& against = grounds.front().finding;
+    out_.push_back(phrase::reply_measured.format_all(day_in_words(against.as_of), against.words));
   }
 
   void add_charters() {

@@ -169,7 +169,7 @@ class DeviceFindings {
       return put(finding_of(Proof::genuine, Bearing::denies, one.reason.code), one, name,
                  basis_of(one));
     }
-    if (equipment.is_other_model(name, one.model)) {
+    if (one.model != one.chip && equipment.is_other_model(name, one.model)) {
       return put(finding_of(Proof::genuine, Bearing::denies, errc::stocktake_stated_model), one,
                  name, Basis::differs(source, one.time));
     }
@@ -215,6 +215,15 @@ class DeviceFindings {
   std::map<std::tuple<Proof, Errc, Level>, Group> groups_;
 };
 
+/// The dossier's list can name another model than the stocktake's own list did.
+GpuResult against_dossier_list(GpuResult one, const std::string& name, const Equipment& equipment) {
+  if (one.proof && equipment.is_other_chip(name, one.chip)) {
+    one.standing = GpuStatus::refused;
+    one.reason = {errc::stocktake_other_model, no_field, 0};
+  }
+  return one;
+}
+
 }  // namespace
 
 void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment,
@@ -233,7 +242,7 @@ void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipme
     const auto [row, is_new] = rows.try_emplace(names[i], basis_of(one));
     if (!is_new) row->second = row->second.with(basis_of(one));
     if (basis_of(one).shown() == 0 && !basis_of(one).is_adverse()) absent.push_back(names[i]);
-    devices.add(one, names[i], equipment);
+    devices.add(against_dossier_list(one, names[i], equipment), names[i], equipment);
     equipment.add({names[i]});
     if (!one.host.empty()) hosts[one.host].insert(names[i]);
   }

@@ -36,6 +36,11 @@ bool Equipment::is_other_model(const std::string& serial, const std::string& sta
   return listed != models_.end() && stocktake::is_other_model(listed->second, stated);
 }
 
+bool Equipment::is_other_chip(const std::string& serial, const std::string& certified) const {
+  const auto listed = models_.find(serial);
+  return listed != models_.end() && stocktake::is_other_chip(listed->second, certified);
+}
+
 void Equipment::add(const Serials& serials) {
   found_.insert(serials.begin(), serials.end());
 }

@@ -35,6 +35,8 @@ class Equipment {
 
   /// True if the submitter lists this GPU as a different model from `stated`.
   [[nodiscard]] bool is_other_model(const std::string& serial, const std::string& stated) const;
+  /// True if the model that was asked about is not built on the chip in the GPU's certificate.
+  [[nodiscard]] bool is_other_chip(const std::string& serial, const std::string& certified) const;
 
   /// The GPUs in the named host. If the name is unknown or empty, this returns the subject,
   /// provided that all of it is in one host that is not known by another name.
