@@ -41,14 +41,11 @@ Outcome<internal::ParsedOptionFiles> parse_option_files(const OptionFiles& files
   return out;
 }
 
-/// A file that locates some of the dossier's GPUs needs no remark about its other GPUs.
-void drop_other_places(std::vector<Finding>& findings) {
-  const auto is_own = [](const Finding& one) {
-    return one.proof == Proof::place && one.reason != errc::dossier_other_chips;
-  };
-  if (std::ranges::none_of(findings, is_own)) return;
-  std::erase_if(findings,
-                [&](const Finding& one) { return one.proof == Proof::place && !is_own(one); });
+/// A stocktake of some of the dossier's GPUs needs no remarks about its other GPUs.
+void drop_other_gpus(std::vector<Finding>& findings) {
+  const auto is_other = [](const Finding& one) { return one.reason == errc::dossier_other_chips; };
+  const auto count = std::ranges::find(findings, Proof::stocktake, &Finding::proof);
+  if (count != findings.end() && !is_other(*count)) std::erase_if(findings, is_other);
 }
 
 class Examination {
@@ -104,7 +101,7 @@ class Examination {
       internal::follow_relabelled_keys(context_.history, exhibit);
       for (Finding& finding : exhibit.findings)
         internal::restrict_to_dossier(finding, subject, context_.options);
-      drop_other_places(exhibit.findings);
+      drop_other_gpus(exhibit.findings);
       internal::apply_history(context_.history, exhibit);
     }
     return {std::move(out_), std::move(subject)};

@@ -170,6 +170,20 @@ TEST_F(DossierHistory, ACertificateContradictsTheModelOnTheDossiersList) {
   EXPECT_EQ(line_in(made(), Proof::genuine).state, State::differs);
 }
 
+TEST_F(DossierHistory, AStocktakeOfMoreGpusIsNotSaidToBeAboutOthers) {
+  stocktake::testing::Stocktake take({"A1", "A2"});
+  take.challenge.expected = stocktake::hash_serials(take.list);
+  take.answer({"n1", "", {{"A1", true}, {"A2", false}}});
+  files_.put("c.challenge", text_of(print_challenge(take.challenge)))
+      .put("c.list", text_of(print_expected(take.list)))
+      .put("c.answer", text_of(take.files.at(0).second));
+  for (const std::string serial : {"A1", "B1"}) {
+    options_.serials = {{serial, ""}};
+    EXPECT_EQ(to_text(made(), Language::english).contains("about a GPU of this dossier"),
+              serial == "B1");
+  }
+}
+
 TEST_F(DossierHistory, ALocationIsSaidToBeNotShownOnceAndWithItsDate) {
   options_.serials = {{"A1", ""}, {"A2", ""}};
   options_.trust.keys.clear();

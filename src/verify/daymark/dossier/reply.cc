@@ -150,12 +150,14 @@ class Reply {
     if (!line.basis) return;
     const std::string day = day_in_words(line.basis->time());
     const Translated doubt = line.is_date_reported ? phrase::date_reported : Translated{};
+    // A GPU can exist and still fail a stocktake, for example if its site is not shown.
+    const Phrase& asked = line.proof == Proof::stocktake ? phrase::fact_passed : fact;
     if (const std::size_t count = count_of(line, State::contradicted); count > 0)
-      parts.push_back(phrase::claim_contradicted.format_all(say(fact, count, place)));
+      parts.push_back(phrase::claim_contradicted.format_all(say(asked, count, place)));
     const std::size_t not_shown = count_of(line, State::differs) +
                                   count_of(line, State::explained) + count_of(line, State::missing);
     if (not_shown > 0)
-      parts.push_back(phrase::claim_not_shown.format_all(say(fact, not_shown, place)));
+      parts.push_back(phrase::claim_not_shown.format_all(say(asked, not_shown, place)));
     for (const State state : {State::declared, State::proved}) {
       if (count_of(line, state) == 0) continue;
       const Translated claim = say(fact, count_of(line, state), place);

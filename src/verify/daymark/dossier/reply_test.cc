@@ -186,10 +186,10 @@ TEST_F(DossierReply, EachPartOfALocationHasItsOwnBasis) {
   add_bundle();
   declare_location("SG; not in DE");
   const std::string answer = conclusion_of(made("chip-security-act"), 1)[0];
-  EXPECT_TRUE(
-      answer.starts_with("It is not shown that the GPU exists; it is not shown that the "
-                         "host of the GPU is in SG; "
-                         "the host of the GPU is not in DE (reported, 2026-03-"))
+  EXPECT_TRUE(answer.starts_with(
+      "It is not shown that the GPU passed a stocktake; it is not shown that the "
+      "host of the GPU is in SG; "
+      "the host of the GPU is not in DE (reported, 2026-03-"))
       << answer;
   declare_location("DE");
   EXPECT_TRUE(conclusion_of(made("chip-security-act"), 1)[0].contains(

@@ -81,6 +81,7 @@ TEST(Claims, TheFirstLineExplainsTroubleWithBeacons) {
   };
   EXPECT_FALSE(std::regex_search(line_with(noon, true), std::regex("clocks|no valid|rest on")));
   EXPECT_TRUE(line_with(noon + hours(8), true).contains("differ by 480 minutes"));
+  EXPECT_TRUE(line_with({}, true).contains("leaves out 1 GPU with a valid signature"));
   EXPECT_TRUE(line_with(noon, false).contains("regions rest on those that you trust"));
   EXPECT_TRUE(line_with({}, true).contains(beacon_at_home().entry.name +
                                            " has no valid measurement for 1 GPU "));

@@ -71,9 +71,10 @@ std::string region_sentences(const StocktakeResult& result, Language language) {
   if (others > 0) out += phrase::other_regions_text.format(language, others);
   const auto unlocated = std::ranges::count_if(
       result.accelerators, [](const GpuResult& one) { return is_row(one) && !one.location; });
-  if (result.has_zone && unlocated > 0)
+  if (result.has_zone && unlocated > 0) {
     out += phrase::zone_not_shown_text.format(language,
                                               gpus_in_words(static_cast<std::size_t>(unlocated)));
+  }
   return out;
 }
 
@@ -100,9 +101,21 @@ std::string site_sentences(const StocktakeResult& result, Language language) {
   return (has_bmcs ? phrase::collector_text : phrase::place_not_shown_text).format(language);
 }
 
-bool is_far_without(const GpuResult& one, const ListeningBeacon& beacon) {
-  return one.reason.code == errc::stocktake_far && one.timing &&
-         std::ranges::count(one.timing->round_trips, beacon.key, &RoundTrip::beacon) == 0;
+/// These signatures do not count in the basis of the stocktake (PROTOCOL §13.8).
+std::string uncounted_signers_sentence(const StocktakeResult& result, Language language) {
+  const auto count =
+      static_cast<std::size_t>(std::ranges::count_if(result.accelerators, [](const GpuResult& one) {
+        return is_row(one) && one.proof && one.standing == GpuStatus::elsewhere;
+      }));
+  return count == 0 ? "" : phrase::signed_elsewhere_text.format(language, gpus_in_words(count));
+}
+
+std::size_t count_far_without(const StocktakeResult& result, const ListeningBeacon& beacon) {
+  const auto lacks_it = [&](const GpuResult& one) {
+    return one.reason.code == errc::stocktake_far && one.timing &&
+           std::ranges::count(one.timing->round_trips, beacon.key, &RoundTrip::beacon) == 0;
+  };
+  return static_cast<std::size_t>(std::ranges::count_if(result.accelerators, lacks_it));
 }
 
 std::string silent_beacon_sentences(const StocktakeResult& result, Language language) {
@@ -110,9 +123,7 @@ std::string silent_beacon_sentences(const StocktakeResult& result, Language lang
   std::set<std::string> named;
   for (const ChallengeSummary& challenge : result.challenges) {
     for (const ListeningBeacon& beacon : challenge.beacon_list) {
-      const auto lacks_it = [&](const GpuResult& one) { return is_far_without(one, beacon); };
-      const auto count =
-          static_cast<std::size_t>(std::ranges::count_if(result.accelerators, lacks_it));
+      const std::size_t count = count_far_without(result, beacon);
       if (count > 0 && named.insert(beacon.name).second)
         out += phrase::silent_beacon_text.format(language, beacon.name, gpus_in_words(count));
     }
@@ -154,6 +165,7 @@ std::string place_and_date_summary(const StocktakeResult& result, Language langu
   const bool has_beacons =
       !all.empty() && std::ranges::count(all, 0U, &ChallengeSummary::beacons) == 0;
   std::string out =
+      uncounted_signers_sentence(result, language) +
       (has_beacons ? site_sentences(result, language) : phrase::untimed_text.format(language)) +
       region_sentences(result, language) + wide_region_sentences(result, language) +
       silent_beacon_sentences(result, language);
