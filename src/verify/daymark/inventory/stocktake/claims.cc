@@ -65,6 +65,10 @@ class AnswerLocator {
   std::map<const AnswerTiming*, std::shared_ptr<const locate::Location>> by_answer_;
 };
 
+UnixMillis first_opening(const StocktakeResult& result) {
+  return std::ranges::min_element(result.challenges, {}, &ChallengeSummary::from)->from;
+}
+
 void prove_dates(const ReaderChoices& reader, StocktakeResult& result) {
   const auto is_timed = [&](const GpuResult& one) {
     // An untrusted beacon beside a trusted one must not choose the date.
@@ -76,8 +80,12 @@ void prove_dates(const ReaderChoices& reader, StocktakeResult& result) {
   });
   // The other answers date the absence of a GPU.
   const bool has_date = is_readers || std::ranges::any_of(result.accelerators, is_timed);
-  for (GpuResult& one : result.accelerators)
+  for (GpuResult& one : result.accelerators) {
     one.is_date_proved = basis_of(one).shown() == 0 ? has_date : is_readers || is_timed(one);
+    // An untrusted beacon must not move a failed stocktake to before an earlier, good one.
+    if (one.reason.code == errc::stocktake_early && !is_timed(one))
+      one.time = first_opening(result);
+  }
 }
 
 }  // namespace
@@ -164,8 +172,7 @@ bool is_site_unchecked(const GpuResult& one) {
 }
 
 UnixMillis start_of(const StocktakeResult& result) {
-  const UnixMillis from =
-      std::ranges::min_element(result.challenges, {}, &ChallengeSummary::from)->from;
+  const UnixMillis from = first_opening(result);
   // If a trusted beacon dates all answers before the window, the auditor's clock was fast.
   UnixMillis last_answer{};
   for (const GpuResult& one : result.accelerators)

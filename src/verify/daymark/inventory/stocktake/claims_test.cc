@@ -87,6 +87,20 @@ TEST(Claims, TheFirstLineExplainsTroubleWithBeacons) {
                                            " has no valid measurement for 1 GPU "));
 }
 
+TEST(Claims, OnlyATrustedBeaconDatesAStocktakeBeforeItsWindow) {
+  for (const bool is_trusted : {false, true}) {
+    Stocktake take({"A1"});
+    take.challenge.beacons = {beacon_at_home().entry};
+    take.answer({"n1", {}, devices_of({"A1"}), nullptr, {{&beacon_at_home(), noon - days(40)}}});
+    ReaderChoices reader;
+    reader.challenges = {take.digest()};
+    if (is_trusted) reader.beacons = {beacon_at_home().entry.key};
+    StocktakeResult result = take.judge();
+    apply_reader_choices(reader, result);
+    EXPECT_EQ(start_of(result), is_trusted ? noon - days(40) : take.challenge.from);
+  }
+}
+
 TEST(Claims, AHostThatAvoidsTheBeaconsIsNotPresent) {
   for (const std::vector<Site>& halls : {std::vector<Site>{}, std::vector<Site>{{"home", {}, 0}}}) {
     Stocktake take({"A1"});
