@@ -160,7 +160,8 @@ Outcome<locate::Observation> observe_results(const LocateOptions& /*options*/,
 
 Outcome<std::vector<locate::Location>> locate_records(const LocateOptions& /*options*/,
                                                       const locate::LocationQuery& /*query*/,
-                                                      const geo::PlaceNames& /*names*/) {
+                                                      const geo::PlaceNames& /*names*/,
+                                                      const Session& /*session*/) {
   return refuse(errc::command_not_built, "locate --record");
 }
 
