@@ -205,7 +205,7 @@ void Client::run(const std::stop_token& stop) {
 
 Millis Client::next_wait() {
   if (mailbox_.has_changes() || cut_after_) return {};
-  const bool is_shortened = clock_.tick() < shortened_until_;
+  const bool is_shortened = shortened_until_ && clock_.tick() < *shortened_until_;
   return is_shortened ? shortened_wait_ : options_.wait;
 }
 
@@ -224,7 +224,7 @@ bool Client::note_cut(const Outcome<net::HttpResponse>& http, Millis wait, Milli
     return false;
   }
   const Millis earlier = std::exchange(shortened_wait_, Millis{before->value * 4 / 5});
-  shortened_until_ = {};
+  shortened_until_.reset();
   if (std::abs((earlier - shortened_wait_).value) > shortened_wait_.value / 10) return false;
   shortened_until_ = clock_.tick() + shortened_wait_life;
   write_log(LogLevel::info, "host",

@@ -110,7 +110,7 @@ class Client final : public ChipServices {
   /// How long the previous request had waited, if it seems to have been cut.
   std::optional<Millis> cut_after_ DAYMARK_GUARDED_BY(mutex_);
   Millis shortened_wait_ DAYMARK_GUARDED_BY(mutex_);
-  TickMillis shortened_until_ DAYMARK_GUARDED_BY(mutex_);
+  std::optional<TickMillis> shortened_until_ DAYMARK_GUARDED_BY(mutex_);
   std::stop_source hurry_ DAYMARK_GUARDED_BY(mutex_);
   std::jthread thread_;
 };

@@ -209,7 +209,7 @@ TEST(ReturnSurge, NeedsManyHostsThatSendEverythingAtOnce) {
   returning.statements = {
       {Kind::renewal, {}, {}}, {Kind::attestation, {}, {}}, {Kind::name, {}, {}}};
   ReturnSurge surge;
-  TickMillis now{1};
+  TickMillis now{-1'000'000};  // A simulated clock that starts in the past has negative ticks.
   for (int i = 0; i < 500; ++i, now = now + Millis{100}) {
     EXPECT_FALSE(surge.note(returning, now));
     for (int j = 0; j < 10; ++j)

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <algorithm>
+#include <optional>
 
 #include "daymark/authority/sync/message.h"
 #include "daymark/base/units.h"
@@ -18,13 +19,13 @@ class ReturnSurge {
       return std::ranges::count(request.statements, kind, &Statement::kind) != 0;
     };
     if (has(Kind::renewal) && has(Kind::attestation) && has(Kind::name)) {
-      if (now >= window_end_) {
+      if (!window_end_ || now >= *window_end_) {
         window_end_ = now + window;
         arrivals_ = 0;
       }
       if (++arrivals_ >= arrivals_min) until_ = now + time_for_licences;
     }
-    return now < until_;
+    return until_ && now < *until_;
   }
 
  private:
@@ -33,8 +34,8 @@ class ReturnSurge {
   static constexpr unsigned arrivals_min = 100;
   static constexpr Millis time_for_licences = seconds(30);
 
-  TickMillis window_end_;
-  TickMillis until_;
+  std::optional<TickMillis> window_end_;
+  std::optional<TickMillis> until_;
   unsigned arrivals_ = 0;
 };
 
