@@ -4,10 +4,10 @@
 # Usage: tests/cluster/root_image.sh CACHE SUITE [PACKAGE…]
 #
 # The directory has root.img, the kernel with its initrd, and the SSH keys. Its name depends on the arguments and on this script. Remove
-# it to get newer packages.
+# it to get newer packages. DAYMARK_VM_KERNEL names another suite from which to take the kernel, such as bullseye for Linux 5.10.
 set -euo pipefail
-cache=$1 suite=$2
-packages=(linux-image-amd64 initramfs-tools systemd systemd-sysv udev dbus kmod openssh-server iproute2 procps "${@:3}")
+cache=$1 suite=$2 kernel_suite=${DAYMARK_VM_KERNEL:-$2}
+packages=("linux-image-amd64/$kernel_suite" initramfs-tools systemd systemd-sysv udev dbus kmod openssh-server iproute2 procps "${@:3}")
 image=$cache/$suite-$({ echo "${packages[*]}" && cat "$0"; } | sha256sum | cut -c 1-12)
 mkdir -p "$cache"
 exec 9>"$image.lock" && flock 9
@@ -18,6 +18,8 @@ part=$image.part root=$image.part/root
 rm -rf --one-file-system "$part" && mkdir -m 700 "$part"
 # shellcheck disable=SC2016 # apt-get expands it
 mirror=$(apt-get indextargets --format '$(REPO_URI)' 'Created-By: Packages' 'Release: bookworm' | sed -n 1p)
+sources=("deb $mirror $suite main")
+[ "$kernel_suite" = "$suite" ] || sources+=("deb $mirror $kernel_suite main")
 # mmdebstrap does not read this machine's apt settings, which a mirror of snapshots needs.
 mirror_options=()
 while read -r option; do mirror_options+=(--aptopt="$option"); done < <(apt-config dump Acquire::Check-Valid-Until Acquire::Check-Date)
@@ -29,7 +31,7 @@ unshare --mount mmdebstrap --mode=root --variant=apt --include="${packages[*]}" 
   --essential-hook='mkdir -p "$1/etc/initramfs-tools/conf.d" "$1/usr/share/initramfs-tools/modules.d"' \
   --essential-hook='printf "%s\n" MODULES=list COMPRESS=gzip RESUME=none >"$1/etc/initramfs-tools/conf.d/vm"' \
   --essential-hook='printf "%s\n" virtio_pci virtio_blk crc32c ext4 9pnet_virtio 9p >"$1/usr/share/initramfs-tools/modules.d/vm"' \
-  "$suite" "$root" "deb $mirror $suite main" >"$image.log" 2>&1 9>&- ||
+  "$suite" "$root" "${sources[@]}" >"$image.log" 2>&1 9>&- ||
   { tail -n 20 "$image.log" >&2; echo "The image could not be built. The whole output is in $image.log." >&2; exit 1; }
 
 echo node >"$root/etc/hostname"
