@@ -28,6 +28,9 @@ isolate() { # ARGUMENT… : the script's
   exit
 }
 
+released_chart() { # DIRECTORY : unpacks the last chart that ran the gate and the node service in one pod
+  mkdir "$1" && git archive ed44cd2:packaging/kubernetes/chart | tar -x -C "$1"
+}
 
 within() { # SECONDS WHAT COMMAND…
   local end=$((SECONDS + $1))

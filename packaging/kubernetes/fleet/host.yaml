@@ -61,7 +61,10 @@ spec:
             privileged: true
             readOnlyRootFilesystem: true
             seccompProfile: {type: Unconfined}
+          # The default path would create a file in the node's /dev.
+          terminationMessagePath: /termination-log
           volumeMounts:
+            - {name: devices, mountPath: /dev}
             - {name: state, mountPath: /var/lib/daymark}
             - {name: secret, mountPath: /secret, readOnly: true}
             - {name: cgroups, mountPath: /sys/fs/cgroup}
@@ -99,6 +102,7 @@ spec:
         # The governors' keys and counters outlive every pod, and never leave their machine.
         - {name: state, hostPath: {path: /var/lib/daymark, type: DirectoryOrCreate}}
         - {name: run, emptyDir: {}}
+        - {name: devices, hostPath: {path: /dev, type: Directory}}
         - {name: cgroups, hostPath: {path: /sys/fs/cgroup, type: Directory}}
         - {name: bpf, hostPath: {path: /sys/fs/bpf, type: Directory}}
         # A kubelet with another root directory must not keep the other containers from starting.

@@ -1,3 +1,15 @@
+{{- $webhook := .Values.webhook }}
+{{- $caBundle := $webhook.caBundle | default "" | b64enc }}
+{{- if $webhook.existingSecret }}
+{{- if eq $webhook.existingSecret "daymark-gate-tls" }}
+{{- fail "webhook.existingSecret must not be daymark-gate-tls. That is the chart's own Secret, which Helm would delete." }}
+{{- end }}
+{{- if not (or $caBundle $webhook.configurationAnnotations) }}
+{{- fail "webhook.existingSecret needs webhook.caBundle or webhook.configurationAnnotations, so that the API server can trust the certificate." }}
+{{- end }}
+{{- else if $caBundle }}
+{{- fail "webhook.caBundle needs webhook.existingSecret." }}
+{{- else }}
 {{- /* An upgrade keeps the certificate, so that the running webhook stays trusted. */ -}}
 {{- $tls := (lookup "v1" "Secret" .Release.Namespace "daymark-gate-tls").data }}
 {{- if not $tls }}
@@ -5,17 +17,22 @@
 {{- $new := genSelfSignedCert $name nil (list $name) 36500 }}
 {{- $tls = dict "tls.crt" (b64enc $new.Cert) "tls.key" (b64enc $new.Key) }}
 {{- end }}
+{{- $caBundle = index $tls "tls.crt" }}
 apiVersion: v1
 kind: Secret
 metadata:
   name: daymark-gate-tls
 type: kubernetes.io/tls
 data: {{ toJson $tls }}
+{{- end }}
 ---
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   name: daymark-gate
+  {{- with $webhook.configurationAnnotations }}
+  annotations: {{ toJson . }}
+  {{- end }}
 webhooks:
   - name: accelerators.gate.daymark
     admissionReviewVersions: [v1]
@@ -26,7 +43,9 @@ webhooks:
     failurePolicy: {{ .Values.webhook.failurePolicy }}
     clientConfig:
       service: {name: daymark-gate, namespace: {{ quote .Release.Namespace }}, path: /admit}
-      caBundle: {{ index $tls "tls.crt" }}
+      {{- with $caBundle }}
+      caBundle: {{ . }}
+      {{- end }}
     namespaceSelector:
       matchExpressions:
         - {key: kubernetes.io/metadata.name, operator: NotIn, values: [kube-system, {{ quote .Release.Namespace }}]}

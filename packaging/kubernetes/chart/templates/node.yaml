@@ -5,34 +5,27 @@ metadata: {name: daymark-node}
 data:
   gate.json: {{ include "daymark.gateSettings" . | quote }}
 ---
+# The gate has its own pod, which needs neither the GPU driver nor its container runtime, so that it can stay while they are replaced.
 apiVersion: apps/v1
 kind: DaemonSet
 metadata: {name: daymark-node}
 spec:
-  # No surge: only one process at a time can use the state directory.
-  updateStrategy:
-    type: RollingUpdate
-    rollingUpdate: {maxUnavailable: 10%, maxSurge: 0}
+  {{- include "daymark.nodeUpdates" . | nindent 2 }}
   selector:
     matchLabels: {app: daymark-node}
   template:
     metadata:
       labels: {app: daymark-node}
-      annotations:
-        kubectl.kubernetes.io/default-container: gate
-        # The gate reads its settings only when it starts.
-        checksum/settings: {{ include "daymark.gateSettings" . | sha256sum | quote }}
+      # The gate reads its settings only when it starts.
+      {{- $checksum := dict "checksum/settings" (include "daymark.gateSettings" . | sha256sum) }}
+      annotations: {{ merge $checksum (.Values.gate.annotations | default dict) | toJson }}
     spec:
       {{- include "daymark.nodePod" . | nindent 6 }}
       dnsPolicy: ClusterFirstWithHostNet
       priorityClassName: system-node-critical
       nodeSelector: {{ toJson .Values.nodeSelector }}
-      {{- with .Values.node.runtimeClassName }}
-      runtimeClassName: {{ quote . }}
-      {{- end }}
       terminationGracePeriodSeconds: 60
       containers:
-        # The gate starts first, because a gate that the previous pod left closed must admit this pod.
         - name: gate
           image: {{ quote .Values.image }}
           command:
@@ -45,80 +38,32 @@ spec:
             {{- if not .Values.enforce }}
             - --observe
             {{- end }}
-          env: &environment
-            - {name: DAYMARK_HOME, value: /var/lib/daymark}
-            - {name: DAYMARK_SERVICE, value: "1"}
-            - {name: NODE_NAME, valueFrom: {fieldRef: {fieldPath: spec.nodeName}}}
-            # NVIDIA's runtime then mounts its management library, and no GPU is taken from jobs.
-            - {name: NVIDIA_VISIBLE_DEVICES, value: all}
-            - {name: NVIDIA_DRIVER_CAPABILITIES, value: utility}
-            {{- range $name, $value := .Values.env }}
-            - {name: {{ quote $name }}, value: {{ quote $value }}}
-            {{- end }}
+          env:
+            {{- include "daymark.nodeEnvironment" (merge (dict "NVIDIA_VISIBLE_DEVICES" "void") (.Values.env | default dict)) | nindent 12 }}
           # The socket exists once the gate is attached.
           startupProbe:
             exec: {command: [sh, -c, "[ -S /run/daymark/jobs/gate.sock ]"]}
             periodSeconds: 5
             timeoutSeconds: 10
             failureThreshold: 120
-          resources:
-            requests: {cpu: 50m, memory: 64Mi}
-            limits: {memory: 512Mi}
-          # Only a privileged container is in the node's cgroup namespace, and has the GPUs' device files.
-          securityContext: &privileged
-            privileged: true
-            readOnlyRootFilesystem: true
+          resources: {{ include "daymark.resources" (list .Values.gate "64Mi" "512Mi") }}
+          # Only a privileged container is in the node's cgroup namespace.
+          securityContext: {privileged: true, readOnlyRootFilesystem: true}
+          # The default path would create a file in the node's /dev.
+          terminationMessagePath: /termination-log
           volumeMounts:
             {{- include "daymark.gateMounts" . | nindent 12 }}
+            # The container's own /dev would lack the files of a driver that is loaded later.
+            - {name: devices, mountPath: /dev}
             - {name: run, mountPath: /run/daymark}
             - {name: settings, mountPath: /settings, readOnly: true}
             - {name: pod-resources, mountPath: {{ printf "%s/pod-resources" $kubelet | quote }}, readOnly: true}
             - {name: device-plugins, mountPath: {{ printf "%s/device-plugins" $kubelet | quote }}, readOnly: true}
             - {name: pod-logs, mountPath: /var/log/pods, readOnly: true}
-        - name: service
-          image: {{ quote .Values.image }}
-          args:
-            - up
-            {{- if .Values.joinSecret }}
-            - --join=/tokens/$(NODE_NAME)
-            {{- end }}
-            {{- range .Values.node.args }}
-            - {{ quote . }}
-            {{- end }}
-          env: *environment
-          startupProbe:
-            exec: {command: [sh, -c, "[ -S /var/lib/daymark/host.sock ]"]}
-            periodSeconds: 5
-            timeoutSeconds: 10
-            failureThreshold: 120
-          resources:
-            requests: {cpu: 50m, memory: 128Mi}
-            limits: {memory: 1Gi}
-          securityContext: *privileged
-          volumeMounts:
-            - {name: state, mountPath: /var/lib/daymark}
-            - {name: cgroups, mountPath: /sys/fs/cgroup, readOnly: true}
-            - {name: temporary, mountPath: /tmp}
-            # These tell the meter which pod holds each GPU, and its name.
-            - {name: device-plugins, mountPath: /var/lib/kubelet/device-plugins, readOnly: true}
-            - {name: pod-logs, mountPath: /var/log/pods, readOnly: true}
-            {{- if .Values.joinSecret }}
-            - {name: tokens, mountPath: /tokens, readOnly: true}
-            {{- end }}
-            {{- range $index, $path := .Values.node.hostPaths }}
-            - {name: vendor-{{ $index }}, mountPath: {{ quote $path }}, readOnly: true}
-            {{- end }}
       volumes:
         {{- include "daymark.gateVolumes" . | nindent 8 }}
+        {{- include "daymark.kubeletVolumes" . | nindent 8 }}
+        - {name: devices, hostPath: {path: /dev, type: Directory}}
         - {name: run, emptyDir: {}}
-        - {name: temporary, emptyDir: {}}
         - {name: settings, configMap: {name: daymark-node}}
         - {name: pod-resources, hostPath: {path: {{ printf "%s/pod-resources" $kubelet | quote }}, type: Directory}}
-        - {name: device-plugins, hostPath: {path: {{ printf "%s/device-plugins" $kubelet | quote }}, type: Directory}}
-        - {name: pod-logs, hostPath: {path: /var/log/pods, type: Directory}}
-        {{- with .Values.joinSecret }}
-        - {name: tokens, secret: {secretName: {{ quote . }}, defaultMode: 0400}}
-        {{- end }}
-        {{- range $index, $path := .Values.node.hostPaths }}
-        - {name: vendor-{{ $index }}, hostPath: {path: {{ quote $path }}}}
-        {{- end }}

@@ -72,12 +72,17 @@ spec:
   template:
     metadata:
       labels: {app: daymark-gate}
-      annotations:
-        checksum/settings: {{ toJson .Values.webhook.settings | sha256sum | quote }}
+      {{- $checksum := dict "checksum/settings" (toJson .Values.webhook.settings | sha256sum) }}
+      annotations: {{ merge $checksum (.Values.webhook.annotations | default dict) | toJson }}
     spec:
       serviceAccountName: daymark-gate
       priorityClassName: system-cluster-critical
       imagePullSecrets: {{ toJson .Values.imagePullSecrets }}
+      {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" }}
+      # SELinux does not let an ordinary container read the node's files.
+      securityContext:
+        seLinuxOptions: {type: spc_t}
+      {{- end }}
       # The webhook uses the installation of its node.
       nodeSelector: {{ toJson .Values.nodeSelector }}
       tolerations:
@@ -93,6 +98,7 @@ spec:
         - name: wait
           image: {{ quote .Values.image }}
           command: [sh, -c, "until [ -e /var/lib/daymark/client/context.json ]; do sleep 1; done"]
+          resources: &resources {{ include "daymark.resources" (list .Values.webhook "64Mi" "512Mi") }}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
@@ -126,9 +132,7 @@ spec:
           livenessProbe:
             httpGet: {path: /healthz, port: webhook, scheme: HTTPS}
             timeoutSeconds: 10
-          resources:
-            requests: {cpu: 50m, memory: 64Mi}
-            limits: {memory: 512Mi}
+          resources: *resources
           # The governors' sockets are accessible only to their owner and root.
           securityContext:
             runAsUser: 0
@@ -144,6 +148,6 @@ spec:
         - name: home
           hostPath: {path: /var/lib/daymark, type: Directory}
         - name: tls
-          secret: {secretName: daymark-gate-tls, defaultMode: 0400}
+          secret: {secretName: {{ .Values.webhook.existingSecret | default "daymark-gate-tls" | quote }}, defaultMode: 0400}
         - name: settings
           configMap: {name: daymark-gate}
