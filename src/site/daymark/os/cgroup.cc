@@ -3,6 +3,7 @@
 #include <array>
 #include <cerrno>
 #include <chrono>
+#include <csignal>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -63,6 +64,16 @@ bool wait_for_event(const std::string& directory, std::string_view state, Millis
     pollfd changed{events.get(), POLLPRI, 0};
     ::poll(&changed, 1, static_cast<int>(left.count()));
   }
+}
+
+/// Linux has had cgroup.kill only since 5.14. Frozen processes cannot fork, but SIGKILL still ends
+/// them. The cgroup is thawed afterwards, because a service may be restarted in it.
+Outcome<void> kill_each_process(const std::string& directory) {
+  DAYMARK_CHECK(write_control(directory + "/cgroup.freeze", '1'));
+  wait_for_event(directory, "frozen 1", seconds(1));
+  for (const pid_t process : cgroup_processes(directory))
+    ::kill(process, SIGKILL);
+  return thaw_cgroup(directory);
 }
 
 }  // namespace
@@ -187,7 +198,8 @@ Outcome<void> thaw_cgroup(const std::string& directory) {
 
 Outcome<void> kill_cgroup(const std::string& directory, Millis timeout) {
   if (contains_this_process(directory)) return refuse(errc::enforce_own_group, directory);
-  DAYMARK_CHECK(write_control(directory + "/cgroup.kill", '1'));
+  if (!write_character(directory + "/cgroup.kill", '1'))
+    DAYMARK_CHECK(kill_each_process(directory));
   if (wait_for_event(directory, "populated 0", timeout)) return {};
   return refuse(errc::enforce_not_ended, directory);
 }

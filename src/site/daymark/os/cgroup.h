@@ -1,6 +1,6 @@
 // Finds, lists, freezes and kills cgroups (version 2). A cgroup is named by its directory.
 //
-// Changing a cgroup needs root or a delegated subtree. kill_cgroup needs Linux 5.14 or later.
+// Changing a cgroup needs root or a delegated subtree.
 #pragma once
 
 #include <cstdint>
