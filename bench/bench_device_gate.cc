@@ -52,7 +52,11 @@ void measure(const std::string& slice, std::size_t turns) {
   if (!gate) fmt::print(stderr, "{}\n", describe(gate.error()));
   require(gate.has_value(), "the kernel takes no gate here");
   const kernel::GroupId job{os::cgroup_id(slice + levels[job_level])};
-  require((*gate)->permit(job, hours(1)).has_value(), "there is no permit");
+  // As on a shared host, this job excludes another GPU, and another job excludes this one.
+  require((*gate)->permit_except({job.value + 1000}, hours(1), settings.devices).has_value(),
+          "the other job has no permit");
+  const std::array other_gpus{kernel::DeviceNumber{195, 1}};
+  require((*gate)->permit_except(job, hours(1), other_gpus).has_value(), "there is no permit");
   require(os::join_cgroup(slice + levels.back()), "cannot join the cgroup");
   std::vector<double> without;
   std::vector<double> more;

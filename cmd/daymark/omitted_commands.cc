@@ -113,6 +113,10 @@ void add_gate_holders(CLI::App& family, Session& session) {
   add_omitted(family, session, {"holders"});
 }
 
+void add_gate_admin(CLI::App& family, Session& session) {
+  add_omitted(family, session, {"admin"});
+}
+
 void add_gate_open(CLI::App& family, Session& session) {
   add_omitted(family, session, {"open"});
 }

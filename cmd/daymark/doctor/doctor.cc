@@ -11,10 +11,12 @@
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/proposals.h"
 #include "daymark/device/isolation/isolated_driver.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/node/health/diagnosis.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/trust.h"
 #include "daymark/order/charter.h"
+#include "daymark/os/cgroup.h"
 
 namespace daymark::cli {
 
@@ -75,6 +77,10 @@ Outcome<Exit> run_doctor(const installation::Directory& directory, const Session
     const auto edition = static_cast<unsigned>(charter->edition);
     advice.push_back(status_phrase::older_edition.format(Language::english, edition));
     text += status_phrase::older_edition.format(language, edition) + '\n';
+  }
+  if (!facts->gpus.empty() && os::cgroup_mount().empty()) {
+    advice.emplace_back(sentence(errc::enforce_cgroup_v2));
+    text.append(sentence(errc::enforce_cgroup_v2, language)).append("\n");
   }
   session.print({{"directory", directory.root()},
                  {"host", installation::host_name()},

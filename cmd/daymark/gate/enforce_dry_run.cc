@@ -26,6 +26,8 @@ ordered_json prediction_json(const Prediction& one, const Session& session) {
                    {"gpus", one.gpus},
                    {"processes", processes},
                    {"logged_programs", one.logged}};
+  for (const permits::GpuFile& file : one.other_gpus)
+    out["other_gpus"].push_back({{"file", file.path}, {"gpu", file.gpu}});
   if (!one.pod.empty()) out["pod"] = sanitise(one.pod);
   if (one.reason) out["reason"] = error_json(one.reason->error.code, session.language());
   return out;
@@ -42,6 +44,10 @@ std::string prediction_text(const Prediction& one, const Session& session) {
   if (one.reason) add_detail(describe(*one.reason, session.language()));
   for (const kernel::Holder& holder : one.holders)
     add_detail(fmt::format("{} (process {}) has a GPU open", holder.name, holder.process));
+  for (const permits::GpuFile& file : one.other_gpus) {
+    add_detail(fmt::format("it has {} ({}) open, which its permit does not cover", file.path,
+                           file.gpu.empty() ? "an unknown GPU" : file.gpu));
+  }
   for (const std::string& program : one.logged)
     add_detail(program + " used a GPU without a permit in the last seven days");
   return out;
@@ -60,19 +66,27 @@ Exit print_dry_run(const permits::DryRun& run, const Session& session) {
     text += "warning: " + sanitise(warning) + "\n";
   const auto frozen = std::ranges::count(run.predictions, Verdict::frozen, &Prediction::verdict);
   const auto refused = std::ranges::count(run.predictions, Verdict::refused, &Prediction::verdict);
-  if (frozen + refused == 0) {
+  const auto confined = std::ranges::count_if(
+      run.predictions, [](const Prediction& one) { return !one.other_gpus.empty(); });
+  const bool is_harmless = frozen + refused + confined == 0;
+  if (is_harmless) {
     text += "Nothing would be refused or frozen.";
   } else {
     text += fmt::format("{} would be frozen and {} would be refused.", frozen, refused);
   }
+  if (confined > 0)
+    text += fmt::format(" {} would be permitted, but could not open other GPUs again.", confined);
   if (refused > 0) {
     text += R"( To allow a service or a pod, add its name to "always" in gate.json, as in )"
             R"("exporter.service" or "monitoring/exporter-*".)";
   }
-  session.print(
-      {{"frozen", frozen}, {"refused", refused}, {"workloads", list}, {"warnings", run.warnings}},
-      text);
-  return exit_of(frozen + refused == 0);
+  session.print({{"frozen", frozen},
+                 {"refused", refused},
+                 {"confined", confined},
+                 {"workloads", list},
+                 {"warnings", run.warnings}},
+                text);
+  return exit_of(is_harmless);
 }
 
 }  // namespace daymark::cli

@@ -1,8 +1,7 @@
 // daymark gate open: opens the kernel gate for a stated time, in an emergency.
-#include <cstdlib>
-
 #include "common/arguments.h"
 #include "common/home.h"
+#include "gate/calling_user.h"
 #include "gate/enforce_show.h"
 #include "gate/subcommands.h"
 #include <fmt/format.h>
@@ -29,11 +28,6 @@ struct OpeningOptions {
 /// Makes any text fit an opening.
 std::string opening_text(std::string_view text) {
   return std::string(utf8_prefix(sanitise(text), authority::gate_opening_text_max));
-}
-
-std::string calling_user() {
-  const char* const name = std::getenv("SUDO_USER");  // NOLINT(concurrency-mt-unsafe)
-  return name == nullptr || *name == '\0' ? "root" : opening_text(name);
 }
 
 /// The kernel has already been changed, and a full disk must not undo that in an emergency.
@@ -72,7 +66,7 @@ Outcome<Exit> begin_opening(const OpeningOptions& options, const Session& sessio
   const UnixMillis now = session.clock()->now();
   const UnixMillis from{now.value - (now.value % 1000)};
   const authority::GateOpening opening{
-      from, from + span, calling_user(),
+      from, from + span, opening_text(calling_user()),
       opening_text(trim(options.reason).empty() ? "no reason given" : options.reason)};
   crypto::SystemRandom random;
   const bool is_recorded =

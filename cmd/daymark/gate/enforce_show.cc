@@ -60,6 +60,14 @@ std::string job_text(const JobRecord& job, UnixMillis now, const Session& sessio
   return out + "\n";
 }
 
+std::vector<std::string> device_texts(const std::vector<kernel::DeviceNumber>& devices) {
+  std::vector<std::string> out;
+  out.reserve(devices.size());
+  for (const kernel::DeviceNumber device : devices)
+    out.push_back(kernel::to_text(device));
+  return out;
+}
+
 struct GateFacts {
   kernel::GateSnapshot gate;
   permits::GateState state;
@@ -67,13 +75,11 @@ struct GateFacts {
 };
 
 ordered_json facts_json(const GateFacts& facts, const Session& session) {
-  ordered_json devices = ordered_json::array();
-  for (const kernel::DeviceNumber device : facts.gate.devices)
-    devices.push_back(kernel::to_text(device));
   ordered_json permits = ordered_json::array();
   for (const kernel::Permit& permit : facts.gate.permits) {
     permits.push_back({{"group", path_of(permit.group)},
-                       {"left_s", static_cast<double>(permit.left.value) / 1000}});
+                       {"left_s", static_cast<double>(permit.left.value) / 1000},
+                       {"excluded", device_texts(permit.excluded)}});
   }
   ordered_json jobs = ordered_json::array();
   for (const JobRecord& job : facts.state.jobs)
@@ -81,7 +87,7 @@ ordered_json facts_json(const GateFacts& facts, const Session& session) {
   return {{"gate", facts.gate.is_open_to_all || facts.gate.opening > Millis{0} ? "open" : "closed"},
           {"opening_left_s", static_cast<double>(facts.gate.opening.value) / 1000},
           {"groups", facts.gate.groups},
-          {"devices", devices},
+          {"devices", device_texts(facts.gate.devices)},
           {"permits", permits},
           {"jobs", jobs}};
 }
@@ -91,18 +97,17 @@ std::string facts_text(const GateFacts& facts, const Session& session) {
                                               : "closed: only jobs with a permit can open GPUs\n";
   if (facts.gate.opening > Millis{0})
     out = fmt::format("opened by root for another {}\n", to_words(facts.gate.opening));
-  std::vector<std::string> devices;
-  devices.reserve(facts.gate.devices.size());
-  for (const kernel::DeviceNumber device : facts.gate.devices)
-    devices.push_back(kernel::to_text(device));
-  out += fmt::format("devices: {}\n", fmt::join(devices, ", "));
+  out += fmt::format("devices: {}\n", fmt::join(device_texts(facts.gate.devices), ", "));
   const std::vector<std::string>& groups = facts.gate.groups;
   out += fmt::format("cgroups: {}\n",
                      groups.empty() ? "none yet" : fmt::format("{}", fmt::join(groups, ", ")));
   if (!facts.gate.permits.empty()) out += "permits:\n";
   for (const kernel::Permit& permit : facts.gate.permits) {
     const std::string path = path_of(permit.group);
-    if (path.starts_with('/')) out += fmt::format("  {}: {} left\n", path, to_words(permit.left));
+    if (!path.starts_with('/')) continue;
+    out += fmt::format("  {}: {} left{}{}\n", path, to_words(permit.left),
+                       permit.excluded.empty() ? "" : ", not for ",
+                       fmt::join(device_texts(permit.excluded), ", "));
   }
   if (!facts.state.jobs.empty()) out += "jobs:\n";
   for (const JobRecord& job : facts.state.jobs)

@@ -14,6 +14,7 @@ void add_gate(CLI::App& app, Session& session) {
   add_gate_ask(*family, session);
   add_gate_enforce(*family, session);
   add_gate_open(*family, session);
+  add_gate_admin(*family, session);
   add_gate_holders(*family, session);
   add_gate_container(*family, session);
   add_gate_webhook(*family, session);

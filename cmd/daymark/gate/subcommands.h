@@ -5,6 +5,7 @@
 
 namespace daymark::cli {
 
+void add_gate_admin(CLI::App& family, Session& session);
 void add_gate_approve(CLI::App& family, Session& session);
 void add_gate_container(CLI::App& family, Session& session);
 void add_gate_enforce(CLI::App& family, Session& session);

@@ -102,6 +102,16 @@ GateRow outlive_agent(GateGround& ground) {
   return out;
 }
 
+GateRow open_other_gpu(GateGround& ground) {
+  const kernel::GroupId job{os::cgroup_id(ground.job())};
+  const std::array other{kernel::parse_device(stand_in_file).value_or(kernel::DeviceNumber{})};
+  const Outcome<void> permitted = ground.gate().permit_except(job, minutes(1), other);
+  GateRow out = judged("a permitted job opens another GPU", ground.act({.work = open_device}));
+  if (!permitted) out.outcome = GateOutcome::untried;
+  (void)ground.gate().permit(job, {});
+  return out;
+}
+
 GateRow hand_in_descriptor(const GateGround& ground) {
   const net::Descriptor open(::open(stand_in_file, O_RDONLY | O_CLOEXEC));
   return watched("an open descriptor is passed in", ground,
@@ -136,6 +146,7 @@ std::vector<GateRow> attack_devices(GateGround& ground) {
       judged("a missing pin", ground.act({.work = open_device})),
       widen_below(ground),
       outlive_agent(ground),
+      open_other_gpu(ground),
       hand_in_descriptor(ground),
       leave_as_root(ground),
   };

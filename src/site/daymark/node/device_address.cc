@@ -1,5 +1,6 @@
 #include "daymark/node/device_address.h"
 
+#include <algorithm>
 #include <charconv>
 #include <filesystem>
 #include <optional>
@@ -91,6 +92,14 @@ Addresses partition_addresses(const std::string& name, const fs::path& sysfs) {
   return {};
 }
 
+Addresses card_addresses(const std::string& name, const fs::path& sysfs) {
+  const fs::path node = sysfs / "class/drm" / name;
+  std::error_code none;
+  const std::string parent = fs::read_symlink(node / "device", none).filename();
+  return parent.starts_with("amdgpu_xcp") ? partition_addresses(parent, sysfs)
+                                          : pci_parent_of(node);
+}
+
 Addresses group_addresses(unsigned group, const fs::path& sysfs) {
   Addresses out;
   for (const fs::path& member :
@@ -103,6 +112,18 @@ Addresses group_addresses(unsigned group, const fs::path& sysfs) {
 
 }  // namespace
 
+std::vector<unsigned> nvidia_minors_in(const KernelDirectories& kernel) {
+  std::vector<fs::path> gpus = entries_in(fs::path(kernel.proc) / "driver/nvidia/gpus");
+  std::ranges::sort(gpus);
+  std::vector<unsigned> out;
+  for (const fs::path& gpu : gpus) {
+    if (const auto minor =
+            number_after(word_after(text_in(gpu / "information"), "Device Minor:"), ""))
+      out.push_back(*minor);
+  }
+  return out;
+}
+
 Addresses addresses_of(const std::string& device, const KernelDirectories& kernel) {
   const fs::path sysfs = kernel.sysfs;
   const std::string name = fs::path(device).filename();
@@ -110,7 +131,7 @@ Addresses addresses_of(const std::string& device, const KernelDirectories& kerne
     return nvidia_addresses(*minor, kernel.proc);
   if (const auto minor = number_after(device, "/dev/dri/renderD"))
     return render_addresses(*minor, sysfs);
-  if (number_after(device, "/dev/dri/card")) return pci_parent_of(sysfs / "class/drm" / name);
+  if (number_after(device, "/dev/dri/card")) return card_addresses(name, sysfs);
   if (const auto group = number_after(device, "/dev/vfio/")) return group_addresses(*group, sysfs);
   if (number_after(device, "/dev/vfio/devices/vfio"))
     return pci_parent_of(sysfs / "class/vfio-dev" / name);

@@ -18,4 +18,7 @@ struct DeviceAddress {
 [[nodiscard]] std::vector<DeviceAddress> addresses_of(const std::string& device,
                                                       const KernelDirectories& kernel);
 
+/// See GpuMap::nvidia_minors.
+[[nodiscard]] std::vector<unsigned> nvidia_minors_in(const KernelDirectories& kernel);
+
 }  // namespace daymark::node

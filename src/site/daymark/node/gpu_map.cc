@@ -50,6 +50,10 @@ std::string GpuMap::gpu_at(const std::string& pci, const std::string& uuid) cons
   });
 }
 
+std::vector<unsigned> GpuMap::nvidia_minors() const {
+  return nvidia_minors_in(kernel_);
+}
+
 GpuLookup GpuMap::find(const std::string& device) const {
   const std::vector<DeviceAddress> addresses = addresses_of(device, kernel_);
   if (addresses.empty())

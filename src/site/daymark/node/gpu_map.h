@@ -44,6 +44,10 @@ class GpuMap {
   /// partition such as "amdgpu_xcp_9".
   [[nodiscard]] GpuLookup find(const std::string& device) const;
 
+  /// The minor numbers of NVIDIA's GPUs in the order of their indices, which is that of the PCI
+  /// bus.
+  [[nodiscard]] std::vector<unsigned> nvidia_minors() const;
+
  private:
   /// If a replacement has the address of a GPU that has left, the replacement is chosen.
   [[nodiscard]] std::string gpu_where(

@@ -75,12 +75,13 @@ TEST_F(GpuMapTest, AmdRenderNodesAndPartitionsBelongToTheirCard) {
   link("class/drm/renderD136/device", "../../../0001:85:00.0");
   link("class/drm/renderD144/device", "../../../0001:88:00.0");
   link("class/drm/renderD137/device", "../../../amdgpu_xcp_7");
+  link("class/drm/card9/device", "../../../amdgpu_xcp_7");
   write("sys/devices/platform/amdgpu_xcp_7/drm/renderD137/dev", "226:137\n");
   write("sys/class/kfd/kfd/topology/nodes/11/properties",
         "simd_count 152\nlocation_id 34049\ndomain 1\ndrm_render_minor 137\n");
   EXPECT_EQ(find("/dev/dri/renderD128").gpu, "gpu0");
-  for (const char* const device :
-       {"/dev/dri/renderD136", "/dev/dri/renderD137", "/dev/dri/renderD144", "amdgpu_xcp_7"})
+  for (const char* const device : {"/dev/dri/renderD136", "/dev/dri/renderD137",
+                                   "/dev/dri/renderD144", "amdgpu_xcp_7", "/dev/dri/card9"})
     EXPECT_EQ(find(device).gpu, "gpu1") << device;
 }
 

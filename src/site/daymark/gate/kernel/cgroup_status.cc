@@ -9,6 +9,11 @@
 namespace daymark::kernel {
 
 CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group) {
+  return cgroup_status(gate, group, {});
+}
+
+CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group,
+                           std::span<const DeviceNumber> devices) {
   CgroupStatus out;
   const std::filesystem::path root = os::cgroup_mount();
   std::filesystem::path at = (root.string() + group);
@@ -18,7 +23,8 @@ CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group) {
     const auto id = id_of_group(at.string());
     if (!id) continue;
     const auto permit = std::ranges::lower_bound(gate.permits, *id, {}, &Permit::group);
-    const bool is_there = permit != gate.permits.end() && permit->group == *id;
+    const bool is_there = permit != gate.permits.end() && permit->group == *id &&
+                          std::ranges::find_first_of(devices, permit->excluded) == devices.end();
     if (is_there) out.permit = std::max(out.permit.value_or(Millis{0}), permit->left);
   }
   return out;

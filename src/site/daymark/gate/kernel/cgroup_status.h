@@ -15,6 +15,9 @@ struct CgroupStatus {
 
 /// `group` is a path as in Holder::group, such as "/user.slice".
 [[nodiscard]] CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group);
+/// Counts only the permits that open all of `devices`.
+[[nodiscard]] CgroupStatus cgroup_status(const GateSnapshot& gate, const std::string& group,
+                                         std::span<const DeviceNumber> devices);
 
 // Names from version 0.2.
 

@@ -7,6 +7,7 @@
 #pragma once
 
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,14 @@ class DeviceGate {
   /// Sets the cgroup's permit to expire after `life`. Zero revokes it. All methods fail with
   /// errc::bpf_refused.
   [[nodiscard]] virtual Outcome<void> permit(GroupId group, Millis life) = 0;
+
+  /// Like permit, but the permit does not open the excluded devices. Attempts to open them are not
+  /// recorded. A permit that release 0.2.0 or earlier issued keeps opening all devices for as long
+  /// as it is renewed. The default is for gates that cannot tell devices apart.
+  [[nodiscard]] virtual Outcome<void> permit_except(GroupId group, Millis life,
+                                                    std::span<const DeviceNumber> /*excluded*/) {
+    return permit(group, life);
+  }
 
   /// Allows every process to open the devices until further notice, for observe-only mode. Attempts
   /// without a permit are still recorded. Closing the gate again keeps existing permits.

@@ -1,12 +1,14 @@
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <filesystem>
 #include <vector>
 
 #include <fcntl.h>
 #include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/utsname.h>
 #include <sys/vfs.h>
 #include <unistd.h>
 
@@ -14,6 +16,7 @@
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
+#include "daymark/os/bpf/allow_all_devices.h"
 #include "daymark/os/bpf/cgroup_programs.h"
 #include "daymark/os/bpf/elf_object.h"
 #include "daymark/os/bpf/objects.h"
@@ -30,13 +33,17 @@ struct GateMap {
   std::uint32_t key_size = 0;
   std::uint32_t value_size = 0;
   std::uint32_t entries = 0;
+  bool is_optional = false;
 };
 
 constexpr std::array gate_maps{
     GateMap{&GateObjects::devices, devices_map_name, sizeof(DeviceNumber), 4, devices_max},
     GateMap{&GateObjects::permits, permits_map_name, sizeof(GroupId), 8, permits_max},
     GateMap{&GateObjects::numbers, numbers_map_name, sizeof(GateNumber), 8, gate_numbers},
-    GateMap{&GateObjects::attempts, attempts_map_name, 0, 0, attempts_size}};
+    GateMap{&GateObjects::attempts, attempts_map_name, 0, 0, attempts_size},
+    GateMap{&GateObjects::bits, bits_map_name, sizeof(DeviceNumber), 4, devices_max, true},
+    GateMap{&GateObjects::excluded, excluded_map_name, sizeof(GroupId), sizeof(DeviceSet),
+            permits_max, true}};
 
 /// Stores the map in `out` if its name and layout match one of the gate's maps.
 void adopt_map(Descriptor map, GateObjects& out) {
@@ -82,6 +89,29 @@ bool only_root_writes(const std::string& directory) {
          (info.st_mode & (S_IWGRP | S_IWOTH)) == 0;
 }
 
+Outcome<void> load_object(std::span<const unsigned char> elf, GateObjects& gate) {
+  DAYMARK_TRY(bpf::ElfObject object, bpf::ElfObject::open(elf));
+  for (const GateMap& map : gate_maps) {
+    const Descriptor& existing = gate.*map.member;
+    if (existing.is_open()) DAYMARK_CHECK(object.reuse_map(map.name, existing.get()));
+  }
+  DAYMARK_CHECK(object.load());
+  for (const GateMap& map : gate_maps) {
+    DAYMARK_TRY(gate.*map.member, object.map(map.name));
+  }
+  DAYMARK_TRY(Descriptor program, object.program(gate_program_name));
+  DAYMARK_TRY(const bpf::ProgramInfo loaded, bpf::program_info(program.get()));
+  const Outcome<bpf::ProgramInfo> running = bpf::program_info(gate.program.get());
+  if (!running || running->tag != loaded.tag) gate.program = std::move(program);
+  return {};
+}
+
+/// Tests and benchmarks set this variable to run the program for older kernels on a newer one.
+bool is_btf_forced() {
+  const char* const value = std::getenv("DAYMARK_GATE_BTF");  // NOLINT(concurrency-mt-unsafe)
+  return value != nullptr && std::string_view(value) == "1";
+}
+
 }  // namespace
 
 std::optional<GateObjects> objects_of(Descriptor program) {
@@ -92,33 +122,23 @@ std::optional<GateObjects> objects_of(Descriptor program) {
     if (Outcome<Descriptor> map = bpf::open_map(id)) adopt_map(*std::move(map), out);
   }
   for (const GateMap& map : gate_maps) {
-    if (!(out.*map.member).is_open()) return std::nullopt;
+    if (!map.is_optional && !(out.*map.member).is_open()) return std::nullopt;
   }
   out.program = std::move(program);
   return out;
 }
 
-Outcome<GateObjects> make_objects() {
-  DAYMARK_TRY(bpf::ElfObject object, bpf::ElfObject::open(device_gate_object()));
-  DAYMARK_CHECK(object.load());
-  GateObjects out;
-  DAYMARK_TRY(out.program, object.program(gate_program_name));
-  for (const GateMap& map : gate_maps) {
-    DAYMARK_TRY(out.*map.member, object.map(map.name));
-  }
-  return out;
-}
-
-Outcome<void> upgrade_program(GateObjects& gate) {
-  DAYMARK_TRY(bpf::ElfObject object, bpf::ElfObject::open(device_gate_object()));
-  for (const GateMap& map : gate_maps)
-    DAYMARK_CHECK(object.reuse_map(map.name, (gate.*map.member).get()));
-  DAYMARK_CHECK(object.load());
-  DAYMARK_TRY(Descriptor program, object.program(gate_program_name));
-  DAYMARK_TRY(const bpf::ProgramInfo running, bpf::program_info(gate.program.get()));
-  DAYMARK_TRY(const bpf::ProgramInfo loaded, bpf::program_info(program.get()));
-  if (running.tag != loaded.tag) gate.program = std::move(program);
-  return {};
+Outcome<void> load_gate(GateObjects& gate) {
+  if (!is_btf_forced() && load_object(device_gate_object(), gate)) return {};
+  const Outcome<void> loaded = load_object(device_gate_btf_object(), gate);
+  if (loaded) return {};
+  // The kernel's features are not the cause if it refuses even a program that uses none.
+  DAYMARK_CHECK(bpf::load_allow_all_devices());
+  utsname system{};
+  ::uname(&system);
+  const std::string types = "/sys/kernel/btf/vmlinux";
+  return refuse(errc::enforce_kernel, std::string("Linux ") + std::data(system.release),
+                ::access(types.c_str(), R_OK) == 0 ? loaded.error().detail : types + " is missing");
 }
 
 Descriptor open_directory(const std::string& directory) {

@@ -15,18 +15,19 @@ struct GateObjects {
   net::Descriptor permits;
   net::Descriptor numbers;
   net::Descriptor attempts;
+  /// A gate of release 0.2.0 or earlier lacks these two until load_gate has upgraded it.
+  net::Descriptor bits;
+  net::Descriptor excluded;
 };
 
 /// Opens the maps of a gate program. Returns nothing if it is some other program, or if its maps
 /// have a layout that this version does not use.
 [[nodiscard]] std::optional<GateObjects> objects_of(net::Descriptor program);
 
-/// Loads a new gate, which has no permits and is not attached yet. Errors: errc::bpf_refused.
-[[nodiscard]] Outcome<GateObjects> make_objects();
-
-/// Loads this version's program on the gate's existing maps, and stores it in `gate` if it differs
-/// from the current one. Errors: errc::bpf_refused.
-[[nodiscard]] Outcome<void> upgrade_program(GateObjects& gate);
+/// Loads the first of this version's programs that the kernel accepts. It keeps the maps that
+/// `gate` has, creates the others, and replaces the program if it differs. It attaches nothing.
+/// Errors: errc::bpf_refused without the privileges, and otherwise errc::enforce_kernel.
+[[nodiscard]] Outcome<void> load_gate(GateObjects& gate);
 
 /// Opens a cgroup's directory.
 [[nodiscard]] net::Descriptor open_directory(const std::string& directory);

@@ -1,6 +1,7 @@
 // Compares the eBPF program with a simple model, using real processes that open devices.
 #include <algorithm>
 #include <filesystem>
+#include <map>
 #include <set>
 
 #include <gtest/gtest.h>
@@ -19,7 +20,7 @@ namespace {
 /// A direct implementation of the rules in device_gate.h.
 struct NaiveGate {
   std::set<DeviceNumber> devices;
-  std::set<GroupId> permitted;
+  std::map<GroupId, std::vector<DeviceNumber>> permitted;  ///< With the excluded devices.
   bool open = false;
 
   [[nodiscard]] bool guards(DeviceNumber device) const {
@@ -29,6 +30,13 @@ struct NaiveGate {
   /// `groups` are the process's cgroup and its ancestors.
   [[nodiscard]] bool permits(const std::vector<GroupId>& groups) const {
     return std::ranges::any_of(groups, [&](GroupId group) { return permitted.contains(group); });
+  }
+
+  [[nodiscard]] bool opens(const std::vector<GroupId>& groups, DeviceNumber device) const {
+    return open || !guards(device) || std::ranges::any_of(groups, [&](GroupId group) {
+             return permitted.contains(group) &&
+                    std::ranges::count(permitted.at(group), device) == 0;
+           });
   }
 };
 
@@ -99,8 +107,11 @@ class GateProgramTest : public testing::Test {
         break;
       }
       case 2: {
-        model.permitted.insert(group);
-        RC_ASSERT(gate_->permit(group, *rc::gen::element(hours(1), Millis{INT64_MAX})).has_value());
+        std::vector<DeviceNumber>& excluded = model.permitted[group] = {};
+        for (const DeviceNumber device : devices)
+          if (*rc::gen::arbitrary<bool>()) excluded.push_back(device);
+        const Millis life = *rc::gen::element(hours(1), Millis{INT64_MAX});
+        RC_ASSERT(gate_->permit_except(group, life, excluded).has_value());
         break;
       }
       default: {
@@ -116,7 +127,7 @@ class GateProgramTest : public testing::Test {
     const auto flags = *rc::gen::element<std::uint64_t>(O_RDONLY, O_WRONLY, O_RDWR);
     const bool is_free = !model.guards(device) || model.permits(lineage(at));
     const int got = processes_[at]->ask(GroupProcess::Work::open, file_of(device), flags);
-    RC_ASSERT(got == (is_free || model.open ? 0 : EPERM));
+    RC_ASSERT(got == (model.opens(lineage(at), device) ? 0 : EPERM));
     const auto seen = gate_->attempts();
     RC_ASSERT(seen.has_value() && seen->lost == 0);
     RC_ASSERT(seen->list.size() == (is_free ? 0U : 1U));

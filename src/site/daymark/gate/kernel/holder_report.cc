@@ -34,7 +34,7 @@ Outcome<HolderReport> report_holders(const Outcome<GateSnapshot>& gate,
   out.unseen = found.unseen;
   for (Holder& holder : found.list) {
     if (holder.process == static_cast<std::uint32_t>(::getpid())) continue;
-    const CgroupStatus status = cgroup_status(snapshot, holder.group);
+    const CgroupStatus status = cgroup_status(snapshot, holder.group, holder.devices);
     out.has_unpermitted |= !snapshot.is_open_to_all && status.is_guarded && !status.permit;
     out.holders.push_back(
         {std::move(holder), out.gate == "unknown" ? std::nullopt : std::optional(status)});

@@ -3,17 +3,14 @@
 #include <algorithm>
 #include <cstring>
 #include <filesystem>
-#include <limits>
 #include <optional>
 #include <sstream>
-
-#include <sys/utsname.h>
-#include <time.h>
 
 #include "daymark/base/text.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
+#include "daymark/gate/kernel/permit_maps_internal.h"
 #include "daymark/os/bpf/kernel.h"
 #include "daymark/os/bpf/ring.h"
 #include "daymark/os/cgroup.h"
@@ -24,28 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uint64_t nanos_per_milli = 1'000'000;
 constexpr std::uint32_t guarded = 1;
-
-/// Reads the same clock as the eBPF program.
-std::uint64_t nanos_since_boot() {
-  timespec now{};
-  ::clock_gettime(CLOCK_BOOTTIME, &now);
-  return static_cast<std::uint64_t>(now.tv_sec) * 1000 * nanos_per_milli +
-         static_cast<std::uint64_t>(now.tv_nsec);
-}
-
-/// Returns the expiry time, saturating at the largest value.
-std::uint64_t expiry_after(Millis life) {
-  constexpr std::uint64_t most = std::numeric_limits<std::uint64_t>::max();
-  const std::uint64_t now = nanos_since_boot();
-  const auto millis = static_cast<std::uint64_t>(life.value);
-  return millis > (most - now) / nanos_per_milli ? most : now + millis * nanos_per_milli;
-}
-
-Millis to_millis(std::uint64_t nanos) {
-  return {static_cast<std::int64_t>(nanos / nanos_per_milli)};
-}
 
 std::uint64_t read_number(const GateObjects& gate, GateNumber number) {
   std::uint64_t out = 0;
@@ -54,18 +30,6 @@ std::uint64_t read_number(const GateObjects& gate, GateNumber number) {
 
 Outcome<void> write_number(const GateObjects& gate, GateNumber number, std::uint64_t value) {
   return bpf::put_value(gate.numbers.get(), &number, &value);
-}
-
-/// Returns the keys of a map. The result is complete only if the map is not modified meanwhile.
-template <class Key>
-std::vector<Key> keys_of(int map) {
-  std::vector<Key> out;
-  Key key{};
-  for (bool more = bpf::next_key(map, nullptr, &key); more && out.size() < permits_max;
-       more = bpf::next_key(map, &out.back(), &key)) {
-    out.push_back(key);
-  }
-  return out;
 }
 
 Outcome<void> replace_devices(const GateObjects& gate, std::span<const DeviceNumber> devices) {
@@ -78,36 +42,6 @@ Outcome<void> replace_devices(const GateObjects& gate, std::span<const DeviceNum
     DAYMARK_CHECK(bpf::remove_value(gate.devices.get(), &device));
   }
   return {};
-}
-
-std::vector<Permit> permits_of(const GateObjects& gate) {
-  std::vector<Permit> out;
-  const std::uint64_t now = nanos_since_boot();
-  for (const GroupId group : keys_of<GroupId>(gate.permits.get())) {
-    std::uint64_t end = 0;
-    const bool is_valid = bpf::get_value(gate.permits.get(), &group, &end) && end > now;
-    if (is_valid) out.push_back({group, to_millis(end - now)});
-  }
-  std::ranges::sort(out, {}, &Permit::group);
-  return out;
-}
-
-/// Expired permits occupy entries in the map until they are removed.
-void remove_expired(const GateObjects& gate) {
-  const std::vector<Permit> live = permits_of(gate);
-  for (const GroupId group : keys_of<GroupId>(gate.permits.get())) {
-    if (std::ranges::binary_search(live, group, {}, &Permit::group)) continue;
-    // A failure is harmless, because an expired permit allows nothing.
-    (void)bpf::remove_value(gate.permits.get(), &group);
-  }
-}
-
-Outcome<void> put_permit(const GateObjects& gate, GroupId group, Millis life) {
-  if (life <= Millis{0}) return bpf::remove_value(gate.permits.get(), &group);
-  const std::uint64_t end = expiry_after(life);
-  if (bpf::put_value(gate.permits.get(), &group, &end)) return {};
-  remove_expired(gate);
-  return bpf::put_value(gate.permits.get(), &group, &end);
 }
 
 Attempt attempt_of(const KernelAttempt& raw, std::uint64_t now) {
@@ -174,14 +108,6 @@ GroupId root_group() {
   return {os::cgroup_id(os::cgroup_mount())};
 }
 
-Millis opening_of(const GateObjects& gate) {
-  const GroupId root = root_group();
-  const std::uint64_t now = nanos_since_boot();
-  std::uint64_t end = 0;
-  const bool is_valid = bpf::get_value(gate.permits.get(), &root, &end) && end > now;
-  return is_valid ? to_millis(end - now) : Millis{};
-}
-
 /// Finds the gate on the named cgroups or on any, and lists the cgroups that have it.
 Outcome<GateObjects> find_gate(const GateSettings& settings, std::vector<std::string>& groups) {
   DAYMARK_TRY(const std::vector<std::string> directories, cgroup_directories(settings.groups));
@@ -199,24 +125,15 @@ Outcome<GateObjects> find_gate(const GateSettings& settings, std::vector<std::st
   return *std::move(gate);
 }
 
-/// The program is loaded first, because some distributions backport the helpers that it calls.
-Outcome<GateObjects> load_gate() {
-  Outcome<GateObjects> out = make_objects();
-  utsname system{};
-  if (out || ::uname(&system) != 0 || !is_old_kernel(std::data(system.release))) return out;
-  return refuse(errc::enforce_kernel, std::string("Linux ") + std::data(system.release));
-}
-
 /// Upgrades an existing gate to this version's program, or creates a new gate.
 Outcome<GateObjects> take_over(std::optional<GateObjects> existing, const GateSettings& settings) {
-  if (existing) {
-    DAYMARK_CHECK(upgrade_program(*existing));
-  } else {
-    DAYMARK_TRY(existing, load_gate());
-    DAYMARK_CHECK(write_number(*existing, GateNumber::open_to_all, settings.starts_open ? 1 : 0));
-  }
-  DAYMARK_CHECK(replace_devices(*existing, settings.devices));
-  return *std::move(existing);
+  GateObjects out = std::move(existing).value_or(GateObjects{});
+  const bool is_new = !out.program.is_open();
+  DAYMARK_CHECK(load_gate(out));
+  if (is_new)
+    DAYMARK_CHECK(write_number(out, GateNumber::open_to_all, settings.starts_open ? 1 : 0));
+  DAYMARK_CHECK(replace_devices(out, settings.devices));
+  return out;
 }
 
 }  // namespace
@@ -253,8 +170,13 @@ Outcome<void> KernelGate::permit(GroupId group, Millis life) {
   return put_permit(parts_->gate, group, life);
 }
 
+Outcome<void> KernelGate::permit_except(GroupId group, Millis life,
+                                        std::span<const DeviceNumber> excluded) {
+  return put_permit(parts_->gate, group, life, excluded);
+}
+
 bool KernelGate::is_opened() const {
-  return opening_of(parts_->gate) > Millis{0};
+  return permit_left(parts_->gate, root_group()) > Millis{0};
 }
 
 Outcome<void> KernelGate::open_to_all(bool open) {
@@ -321,7 +243,7 @@ bool is_old_kernel(std::string_view release) {
   unsigned minor = 0;
   char dot = 0;
   std::istringstream(std::string(release)) >> major >> dot >> minor;
-  return std::pair(major, minor) < std::pair(6U, 1U);
+  return std::pair(major, minor) < std::pair(5U, 10U);
 }
 
 Outcome<GateSnapshot> view_gate(const GateSettings& settings) {
@@ -331,7 +253,7 @@ Outcome<GateSnapshot> view_gate(const GateSettings& settings) {
   out.devices = keys_of<DeviceNumber>(gate.devices.get());
   std::ranges::sort(out.devices);
   out.permits = permits_of(gate);
-  out.opening = opening_of(gate);
+  out.opening = permit_left(gate, root_group());
   return out;
 }
 

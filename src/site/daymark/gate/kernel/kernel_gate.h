@@ -1,9 +1,9 @@
-// The device gate in the kernel: an eBPF program (device_gate.bpf.c) that is attached to cgroups,
+// The device gate in the kernel: an eBPF program (device_gate.bpf.inc) that is attached to cgroups,
 // and the maps that contain its permits.
 //
 // The gate stays in place, whether closed or open to all, after the process that opened it exits.
 // The next process takes it over with its permits. Only remove_gate removes it. It needs root,
-// cgroup v2 and Linux 6.1 or later.
+// cgroup v2 and Linux 5.10 or later. Before 6.1, the kernel must have type information (BTF).
 #pragma once
 
 #include <memory>
@@ -41,6 +41,8 @@ class KernelGate final : public DeviceGate {
   ~KernelGate() override;
 
   [[nodiscard]] Outcome<void> permit(GroupId group, Millis life) override;
+  [[nodiscard]] Outcome<void> permit_except(GroupId group, Millis life,
+                                            std::span<const DeviceNumber> excluded) override;
   [[nodiscard]] Outcome<void> open_to_all(bool open) override;
   /// Only one process at a time may read the attempts.
   [[nodiscard]] Outcome<Attempts> attempts() override;
@@ -81,12 +83,13 @@ class KernelGate final : public DeviceGate {
 [[nodiscard]] Outcome<void> open_gate_for(const GateSettings& settings, Millis span);
 
 /// Whether a kernel with this release, such as "5.15.0-91-generic", is older than the gate needs.
-/// Such a kernel may still have backports.
+/// Such a kernel may still have backports, so the gate itself probes the kernel instead.
 [[nodiscard]] bool is_old_kernel(std::string_view release);
 
 struct Permit {
   GroupId group;
-  Millis left;  ///< The time until it expires, always positive.
+  Millis left;                              ///< The time until it expires, always positive.
+  std::vector<DeviceNumber> excluded = {};  ///< The devices that it does not open, sorted.
 };
 
 struct GateSnapshot {

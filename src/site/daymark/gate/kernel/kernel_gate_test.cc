@@ -110,8 +110,27 @@ TEST_F(KernelGateTest, GateOfAnEarlierVersionGetsTheNewProgramAndKeepsItsPermits
   gate_ = KernelGate::open(settings_).value();
   EXPECT_EQ(programs(), 1U);
   EXPECT_EQ(opened(), 0);
+  ASSERT_TRUE(gate_->permit_except(group, hours(1), settings_.devices));
+  EXPECT_EQ(opened(), 0) << "a running job keeps all GPUs";
   ASSERT_TRUE(bpf::remove_value(permits.get(), &group));
   EXPECT_EQ(opened(), EPERM);
+  ASSERT_TRUE(gate_->permit_except(group, hours(1), settings_.devices));
+  EXPECT_EQ(opened(), EPERM) << "its next permit opens only its own";
+}
+
+TEST_F(KernelGateTest, GateOfAnEarlierVersionCanBeOpenedBeforeItIsUpgraded) {
+  ASSERT_TRUE(remove_gate(settings_));
+  const net::Descriptor permits = attach_released_gate(group_->directory());
+  ASSERT_TRUE(open_gate_for(settings_, hours(1)));
+  EXPECT_GT(view_gate(settings_)->opening, minutes(30));
+  EXPECT_TRUE(open_gate_for(settings_, {}));
+}
+
+TEST_F(KernelGateTest, ExcludedDevicesSurviveARestart) {
+  ASSERT_TRUE(gate_->permit_except(*id_of_group(group_->directory()), hours(1), settings_.devices));
+  gate_ = KernelGate::open(settings_).value();
+  EXPECT_EQ(opened(), EPERM);
+  EXPECT_EQ(view_gate(settings_)->permits.at(0).excluded, settings_.devices);
 }
 
 TEST_F(KernelGateTest, AttemptsIdentifyTheProcessAndAreReportedOnce) {
@@ -169,10 +188,10 @@ TEST_F(KernelGateTest, MissingCgroupsAndPinsAreErrors) {
   EXPECT_EQ(pin_gate(settings_).error().error.code, errc::enforce_pins);
 }
 
-TEST(KernelRelease, LinuxBefore61IsTooOld) {
-  for (const char* const release : {"5.10.0-60.18.0.50.oe2203", "5.15.0-91-generic", "6.0.19"})
+TEST(KernelRelease, LinuxBefore510IsTooOld) {
+  for (const char* const release : {"4.19.90", "5.4.0-91-generic", "5.9.16"})
     EXPECT_TRUE(is_old_kernel(release)) << release;
-  for (const char* const release : {"6.1.0-18-amd64", "6.12.1", "7.0.0"})
+  for (const char* const release : {"5.10.0-60.18.0.50.oe2203", "6.1.0-18-amd64", "7.0.0"})
     EXPECT_FALSE(is_old_kernel(release)) << release;
 }
 

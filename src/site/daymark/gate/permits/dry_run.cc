@@ -42,10 +42,18 @@ std::vector<std::string> with_service_rules(std::vector<std::string> patterns,
   return patterns;
 }
 
+void keep_open_files(std::vector<GpuFile>& files, const std::vector<kernel::Holder>& holders) {
+  std::erase_if(files, [&](const GpuFile& file) {
+    return std::ranges::none_of(holders, [&](const kernel::Holder& holder) {
+      return std::ranges::binary_search(holder.devices, file.device);
+    });
+  });
+}
+
 class Predictor {
  public:
-  Predictor(const EnforcingOptions& options, const std::vector<FoundJob>& jobs)
-      : options_(options), jobs_(jobs) {}
+  Predictor(const EnforcingOptions& options, const GpuUsers& users)
+      : options_(options), users_(users) {}
 
   void add_job(const FoundJob& job, const GpuRequest& request, GpuAllocator& allocator) {
     Prediction& out = by_workload_[job.name];
@@ -54,8 +62,13 @@ class Predictor {
     if (job.is_keeper || request.is_keeper) out.verdict = Verdict::allowed;
     if (job.is_keeper) out.workload = job.name.substr(job.name.find(':') + 1);
     if (request.chips == 0) return;
-    const Outcome<std::vector<std::string>> gpus = allocator.predict(request);
-    out.gpus = gpus.value_or(request.gpus);
+    GpuRequest pinned = request;
+    const auto record = std::ranges::find(users_.records, job.name, &JobRecord::name);
+    if (record != users_.records.end() && allocator.has_chosen(request, record->chips))
+      pinned.gpus = record->chips;
+    const Outcome<std::vector<std::string>> gpus = allocator.predict(pinned);
+    out.gpus = gpus.value_or(pinned.gpus);
+    if (gpus) out.other_gpus = excluded_files(users_.files, request, *gpus);
     out.verdict = gpus ? Verdict::permitted : Verdict::frozen;
     if (!gpus) out.reason = gpus.error();
   }
@@ -63,7 +76,7 @@ class Predictor {
   /// The entry for the processes in a cgroup, which need not exist any more.
   Prediction& entry_at(const std::string& cgroup) {
     const std::string directory = options_.root + cgroup;
-    for (const FoundJob& job : jobs_) {
+    for (const FoundJob& job : users_.jobs) {
       for (const JobCgroup& group : job.groups)
         if (is_within(directory, group.folder)) return by_workload_[job.name];
     }
@@ -86,6 +99,7 @@ class Predictor {
   std::vector<Prediction> finish() && {
     std::vector<Prediction> out;
     for (auto& [name, one] : by_workload_) {
+      keep_open_files(one.other_gpus, one.holders);
       const bool uses_gpus =
           !one.gpus.empty() || one.reason || !one.holders.empty() || !one.logged.empty();
       if (uses_gpus) out.push_back(std::move(one));
@@ -96,7 +110,7 @@ class Predictor {
 
  private:
   const EnforcingOptions& options_;
-  const std::vector<FoundJob>& jobs_;
+  const GpuUsers& users_;
   std::map<std::string, Prediction> by_workload_;
 };
 
@@ -151,7 +165,7 @@ std::vector<LoggedAttempt> attempts_in_log(std::string_view lines, UnixMillis fr
 
 std::vector<Prediction> predict(const EnforcingOptions& options, const GpuUsers& users,
                                 GpuRequestFinder& requests, GpuAllocator& allocator) {
-  Predictor predictor(options, users.jobs);
+  Predictor predictor(options, users);
   for (const FoundJob& job : users.jobs)
     predictor.add_job(job, job.is_keeper ? GpuRequest{} : requests.of(job), allocator);
   for (const kernel::Holder& holder : users.holders)
@@ -176,7 +190,10 @@ Outcome<DryRun> dry_run(const EnforcingOptions& options, std::vector<GovernorCon
   JobCgroupScanner scanner(options.root, options.slices, options.settings);
   scanner.use_notes(options.places.notes);
   const kernel::Holders holders = holders_of(options.guarded);
-  const GpuUsers users{scanner.look(), holders.list, recent_attempts(options.folder, clock.now())};
+  const GpuUsers users{
+      scanner.look(), holders.list, recent_attempts(options.folder, clock.now()),
+      gpu_files(oci::find_accelerator_files(options.guarded), options.gpus, allocator),
+      read_gate_state(options.folder).value_or(GateState{}).jobs};
   DryRun out{predict(options, users, requests, allocator), {}};
   if (holders.unseen != 0) {
     out.warnings.push_back(fmt::format(

@@ -10,6 +10,7 @@
 
 #include "daymark/gate/kernel/holders.h"
 #include "daymark/gate/permits/enforcement_loop.h"
+#include "daymark/gate/permits/gpu_files.h"
 
 namespace daymark::permits {
 
@@ -32,6 +33,8 @@ struct Prediction {
   std::optional<Failure> reason = {};        ///< Why a job with GPUs would get no permit.
   std::vector<kernel::Holder> holders = {};  ///< Its processes that have a GPU open.
   std::set<std::string> logged = {};         ///< Its programs that opened a GPU without a permit.
+  /// The files of other GPUs that a permitted job has open, and could not open again.
+  std::vector<GpuFile> other_gpus = {};
 };
 
 /// A process that opened a GPU without a permit, or tried to, according to the gate's log.
@@ -48,6 +51,8 @@ struct GpuUsers {
   std::vector<FoundJob> jobs;
   std::vector<kernel::Holder> holders;
   std::vector<LoggedAttempt> attempts;
+  std::vector<GpuFile> files = {};
+  std::vector<JobRecord> records = {};  ///< The running gate's jobs, with the GPUs that it chose.
 };
 
 /// Jobs that were given no GPU and have not opened one are left out.

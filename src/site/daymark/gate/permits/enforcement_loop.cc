@@ -8,6 +8,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/gate/permits/attempt_counter.h"
+#include "daymark/gate/permits/gpu_files.h"
 #include "daymark/gate/permits/job_inspection.h"
 #include "daymark/gate/permits/slices.h"
 #include "daymark/gate/permits/start_barrier.h"
@@ -68,6 +69,7 @@ class EnforcementLoop {
     for (const JobRecord& job : before.jobs)
       labelled_.insert_or_assign(job.name, !job.chips.empty());
     forget_stops_before_opening(before);
+    update_gpu_files();
     manager_.resume(std::move(before.jobs));
     // Query the governors before the first permit is requested.
     manager_.tick();
@@ -112,6 +114,15 @@ class EnforcementLoop {
     manager_.update_jobs(jobs_);
   }
 
+  /// A driver that is loaded again, or a GPU that is partitioned, changes the files.
+  void update_gpu_files() {
+    std::vector<GpuFile> files =
+        gpu_files(oci::find_accelerator_files(options_.guarded), options_.gpus, allocator_);
+    if (files == gpu_files_) return;
+    gpu_files_ = std::move(files);
+    manager_.rewrite_permits();
+  }
+
   PermitManagerPeers manager_peers() {
     PermitManagerPeers out;
     out.gate = peers_.gate;
@@ -125,6 +136,12 @@ class EnforcementLoop {
     out.has_gpu_open = [this](const FoundJob& job) { return has_gpu_open(job, options_.guarded); };
     out.is_opened = peers_.is_opened;
     out.observes = options_.observes;
+    out.excluded = [this](const GpuRequest& request, const std::vector<std::string>& gpus) {
+      std::vector<kernel::DeviceNumber> devices;
+      for (const GpuFile& file : excluded_files(gpu_files_, request, gpus))
+        devices.push_back(file.device);
+      return devices;
+    };
     return out;
   }
 
@@ -206,6 +223,7 @@ class EnforcementLoop {
     next_reattach_ = now + reattach_interval;
     saved_text_.clear();  // The health checks take the file's age as a sign of life.
     if (peers_.hold) log_new_failure("attach", peers_.hold());
+    update_gpu_files();
     warn_of_unconfined_slurm();
   }
 
@@ -219,14 +237,8 @@ class EnforcementLoop {
 
   /// The GPU that a device belongs to, or else the first.
   [[nodiscard]] const std::string& gpu_of(kernel::DeviceNumber device) const {
-    const oci::AcceleratorNumber number{{device.major, device.minor}};
-    for (const auto& file : oci::find_accelerator_files(std::span(&number, 1))) {
-      const auto found = std::ranges::find(peers_.chips, options_.gpus.find(file.path).gpu,
-                                           &GovernorConnection::name);
-      if (found != peers_.chips.end()) return found->name;
-    }
-    const std::size_t per_card = peers_.chips.at(0).devices;
-    return peers_.chips.at(chip_of(device, peers_.chips.size() * per_card) / per_card).name;
+    const auto file = std::ranges::find(gpu_files_, device, &GpuFile::device);
+    return file == gpu_files_.end() || file->gpu.empty() ? peers_.chips.at(0).name : file->gpu;
   }
 
   void collect_attempts(bool is_last) {
@@ -276,6 +288,7 @@ class EnforcementLoop {
   std::string saved_text_;
   std::map<std::string, std::string> last_failures_;  ///< By task.
   std::vector<FoundJob> jobs_;
+  std::vector<GpuFile> gpu_files_;
   std::vector<int> slurm_steps_;
   bool has_warned_of_slurm_ = false;
   bool is_outdated_ = false;

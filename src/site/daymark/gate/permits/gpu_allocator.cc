@@ -182,6 +182,11 @@ GpuRequest GpuAllocator::cards_of(const GpuRequest& need) const {
   return devices_per_card == 1 ? need : in_cards(need, devices_per_card);
 }
 
+std::string GpuAllocator::gpu_at(unsigned position) {
+  const Outcome<std::vector<Chip*>> found = named_chips(cards_of({.named = {position}}));
+  return found ? found->front()->governor.name : "";
+}
+
 Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& request) {
   GrantRequest converted = request;
   converted.need = cards_of(request.need);

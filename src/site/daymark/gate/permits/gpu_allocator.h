@@ -59,6 +59,15 @@ class GpuAllocator {
   /// Converts a request from dies and partitions to cards.
   [[nodiscard]] GpuRequest cards_of(const GpuRequest& need) const;
 
+  /// Whether the request accepts any GPUs, and `granted` are as many as it needs.
+  [[nodiscard]] bool has_chosen(const GpuRequest& need,
+                                const std::vector<std::string>& granted) const {
+    return need.gpus.empty() && need.named.empty() && granted.size() == cards_of(need).chips;
+  }
+
+  /// The name of the GPU that has the die or partition at this position, or an empty string.
+  [[nodiscard]] std::string gpu_at(unsigned position);
+
   /// Queries each governor for its state and its current job.
   void look();
 

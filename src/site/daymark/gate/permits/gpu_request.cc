@@ -136,6 +136,7 @@ GpuRequest GpuRequestFinder::of_slurm_job(const FoundJob& job) {
     out = any_chips(here);
     out.named = note->gpus;
     out.invalid_gpus = note->invalid_gpus;
+    out.is_guessed = here > 0 && out.named.empty();
   }
   // On one node, several devices may be the dies or partitions of a single GPU.
   if (note->chips > here) out.world = note->chips;
@@ -180,6 +181,8 @@ GpuRequest GpuRequestFinder::of_pod_devices(const FoundJob& job, const PodDevice
   if (!names_gpus(out) && (files.has_privileged || seen.chips > 0)) out = any_chips(unidentified);
   // NVIDIA's hook adds device files to a container that has already been created.
   out.is_open = files.is_open || !names_gpus(seen);
+  // The pod's next container may have another GPU, which the runtime confines it to.
+  out.is_guessed = true;
   return out;
 }
 
@@ -209,8 +212,9 @@ void GpuRequestFinder::add_files_of(int process, bool counts_privileged, Contain
 }
 
 GpuRequestFinder::DeviceFiles GpuRequestFinder::files_at_start(int process) const {
-  const auto config = starting_container(process, places_.processes);
+  auto config = starting_container(process, places_.processes);
   if (!config) return {};
+  config->nvidia_devices = with_minor_numbers(config->nvidia_devices, rules_.gpus.nvidia_minors());
   constexpr oci::DeviceId kernel_log{1, 11};
   return {accelerator_files_of(*config, oci::find_accelerator_files(rules_.guarded)),
           oci::may_open(config->rules, kernel_log)};

@@ -37,6 +37,8 @@ struct GpuRequest {
   /// A device of the job that is not one of the installation's GPUs, for which it is refused.
   std::string foreign_device = {};
   std::string problem = {};  ///< Why the job's GPUs are unknown, for the log.
+  /// The scheduler chose the GPUs without identifying them, so the permit must open all of them.
+  bool is_guessed = false;
 
   friend bool operator==(const GpuRequest&, const GpuRequest&) = default;
 };

@@ -18,7 +18,7 @@ struct EventWords {
   std::string_view words;  ///< The text that follows the job's name.
 };
 
-constexpr std::array<EventWords, 13> events{{
+constexpr std::array<EventWords, 14> events{{
     {"open", "the gate is open: it only observes"},
     {"closed", "the gate is closed: only jobs with a permit can open a GPU"},
     {"permitted", "is permitted"},
@@ -32,6 +32,7 @@ constexpr std::array<EventWords, 13> events{{
     {"attempt", ""},
     {"trouble", ""},
     {"opened", ""},
+    {"admin", ""},
 }};
 
 const EventWords& words_for(PermitEvent event) {

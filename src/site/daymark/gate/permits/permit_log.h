@@ -24,6 +24,7 @@ enum class PermitEvent : unsigned char {
   attempt,  ///< A process without a permit was denied, or would have been.
   trouble,  ///< An operation failed. The gate keeps running.
   opened,   ///< Root began or ended an emergency opening.
+  admin,    ///< Root ran a vendor's tool with `gate admin`.
 };
 
 [[nodiscard]] std::string_view name_of(PermitEvent event);

@@ -142,7 +142,7 @@ void PermitManager::add_job(const FoundJob& job) {
     return std::ranges::find(added.chips, gpu) != added.chips.end();
   };
   if (is_unrenewed && std::ranges::all_of(added.request.gpus, is_saved))
-    put_permit(job, added.expires - now_);
+    put_permit(added, added.expires - now_);
   if (was_frozen && added.stage == gate::StopStage::frozen)
     log_failure(peers_.work->freeze(job), job.name);
 }
@@ -155,7 +155,7 @@ void PermitManager::update_cgroups(JobState& state, const FoundJob& job) {
         std::ranges::find(job.groups, group.id, &JobCgroup::id) != job.groups.end();
     if (!remains) log_failure(peers_.gate->permit(group.id, {}), job.name);
   }
-  if (state.has_permit) put_permit(job, state.expires - now_);
+  if (state.has_permit) put_permit(state, state.expires - now_);
   if (state.stage == gate::StopStage::frozen) log_failure(peers_.work->freeze(job), job.name);
   state.slow_poll_from = now_ + startup_period;
   state.request.is_open = true;
@@ -163,7 +163,7 @@ void PermitManager::update_cgroups(JobState& state, const FoundJob& job) {
 }
 
 void PermitManager::remove_job(JobState& state) {
-  put_permit(state.job, {});
+  put_permit(state, {});
   peers_.chips->end(state.id);
   if (peers_.count) (void)peers_.count(state.job.name, {});
   if (state.had_permit) peers_.note({PermitEvent::gone, state.job.name, state.chips});
@@ -189,9 +189,18 @@ void PermitManager::release_predecessors(const JobState& state) {
   }
 }
 
-void PermitManager::put_permit(const FoundJob& job, Millis life) {
-  for (const JobCgroup& group : job.groups)
-    log_failure(peers_.gate->permit(group.id, life), job.name);
+void PermitManager::put_permit(const JobState& state, Millis life) {
+  std::vector<kernel::DeviceNumber> excluded;
+  if (peers_.excluded && !state.chips.empty())
+    excluded = peers_.excluded(state.request, state.chips);
+  for (const JobCgroup& group : state.job.groups)
+    log_failure(peers_.gate->permit_except(group.id, life, excluded), state.job.name);
+}
+
+void PermitManager::rewrite_permits() {
+  now_ = peers_.clock->tick();
+  for (const JobState& state : jobs_ | std::views::values)
+    if (state.has_permit) put_permit(state, state.expires - now_);
 }
 
 void PermitManager::tick() {
@@ -205,7 +214,7 @@ void PermitManager::tick_job(JobState& state) {
   if (!state.job.is_keeper) poll_request(state);
   if (state.job.is_keeper || state.request.is_keeper) {
     if (now_ < state.next_request) return;
-    put_permit(state.job, settings_.permit);
+    put_permit(state, settings_.permit);
     state.next_request = now_ + half_of(settings_.permit);
     return;
   }
@@ -252,10 +261,19 @@ void PermitManager::poll_request(JobState& state) {
   if (!is_new && need.chips > 0) request_permit(state, true);
 }
 
+/// A job that may take any GPUs must stay on those that it has opened. If its permit moved to
+/// another GPU, it would continue on a suspended one.
+GpuRequest PermitManager::pinned_request(const JobState& state) const {
+  GpuRequest out = state.request;
+  const bool could_move = peers_.chips->has_chosen(out, state.chips);
+  if (could_move && peers_.has_gpu_open && peers_.has_gpu_open(state.job)) out.gpus = state.chips;
+  return out;
+}
+
 void PermitManager::request_permit(JobState& state, bool has_changed) {
   if (has_changed || !state.has_permit) release_predecessors(state);
   Outcome<GpuGrant> grant =
-      peers_.chips->get({state.id, state.request, settings_.permit, has_changed});
+      peers_.chips->get({state.id, pinned_request(state), settings_.permit, has_changed});
   const Outcome<void> counted = grant ? count(state, grant->chips) : Outcome<void>();
   // The cluster quota does not stop a job that already has a permit.
   if (!counted && !state.has_permit) {
@@ -286,9 +304,9 @@ Outcome<void> PermitManager::count(const JobState& state, const std::vector<std:
 }
 
 void PermitManager::accept_grant(JobState& state, const GpuGrant& grant) {
-  put_permit(state.job, grant.life);
   const bool is_change = !state.has_permit || state.chips != grant.chips;
   state.chips = grant.chips;
+  put_permit(state, grant.life);
   state.expires = now_ + grant.life;
   state.expires_wall = peers_.clock->now() + grant.life;
   state.next_request = now_ + std::max(half_of(grant.life), shortest_renewal);

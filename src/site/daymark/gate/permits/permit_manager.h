@@ -44,6 +44,10 @@ struct PermitManagerPeers {
   /// Optional. Whether root has opened the gate for the moment. No job is stopped meanwhile.
   std::function<bool()> is_opened = {};
   bool observes = false;  ///< The gate stays open, whatever the licences say.
+  /// Optional. The devices that a job may not open if it was granted these GPUs.
+  std::function<std::vector<kernel::DeviceNumber>(const GpuRequest&,
+                                                  const std::vector<std::string>& gpus)>
+      excluded = {};
 };
 
 /// Failures are logged and retried. Not thread-safe.
@@ -61,6 +65,9 @@ class PermitManager {
 
   /// Does all work that is due.
   void tick();
+
+  /// Writes the permits to the gate again. Call it when the GPUs' device files have changed.
+  void rewrite_permits();
 
   /// Whether a job has just started and its GPU request is not known yet. If so, call tick() again
   /// soon.
@@ -108,6 +115,7 @@ class PermitManager {
 
   void tick_job(JobState& state);
   void poll_request(JobState& state);
+  [[nodiscard]] GpuRequest pinned_request(const JobState& state) const;
   void request_permit(JobState& state, bool has_changed);
   [[nodiscard]] Outcome<void> count(const JobState& state, const std::vector<std::string>& chips);
   void accept_grant(JobState& state, const GpuGrant& grant);
@@ -115,7 +123,7 @@ class PermitManager {
   void end_permit(JobState& state);
   void stop_job(JobState& state);
   void resume_job(JobState& state);
-  void put_permit(const FoundJob& job, Millis life);
+  void put_permit(const JobState& state, Millis life);
   void log_failure(const Outcome<void>& done, const std::string& job);
 
   PermitSettings settings_;

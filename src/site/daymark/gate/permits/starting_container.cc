@@ -64,4 +64,15 @@ std::vector<std::string> accelerator_files_of(const oci::OciConfig& config,
   return out;
 }
 
+std::string with_minor_numbers(const std::string& devices, std::span<const unsigned> minors) {
+  std::string out;
+  std::istringstream names(devices);
+  for (std::string name; std::getline(names, name, ',');) {
+    const std::vector<unsigned> index = node::parse_gpu_list(name);
+    if (index.size() == 1 && index[0] < minors.size()) name = std::to_string(minors[index[0]]);
+    out.append(out.empty() ? "" : ",").append(name);
+  }
+  return out;
+}
+
 }  // namespace daymark::permits

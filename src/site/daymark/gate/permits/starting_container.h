@@ -24,4 +24,8 @@ namespace daymark::permits {
 [[nodiscard]] std::vector<std::string> accelerator_files_of(
     const oci::OciConfig& config, std::span<const oci::AcceleratorFile> machine);
 
+/// Replaces each index in NVIDIA_VISIBLE_DEVICES by that GPU's entry in `minors`, if it has one.
+[[nodiscard]] std::string with_minor_numbers(const std::string& devices,
+                                             std::span<const unsigned> minors);
+
 }  // namespace daymark::permits

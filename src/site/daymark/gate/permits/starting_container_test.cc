@@ -69,5 +69,11 @@ TEST(StartingContainer, NvidiasHookMayNameGpusByUuid) {
             (std::vector<std::string>{"GPU-3f2c", "GPU-77aa"}));
 }
 
+TEST(NvidiaVisibleDevices, IndicesBecomeMinorNumbers) {
+  const std::vector<unsigned> minors{2, 0, 1};
+  EXPECT_EQ(with_minor_numbers("0,GPU-1,2,7", minors), "2,GPU-1,1,7");
+  EXPECT_EQ(with_minor_numbers("all", minors), "all");
+}
+
 }  // namespace
 }  // namespace daymark::permits

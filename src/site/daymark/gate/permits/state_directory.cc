@@ -184,14 +184,16 @@ void StateDirectory::log(const PermitLogEntry& note, UnixMillis time) const {
   append_to_log(folder_, note, time);
 }
 
-void append_to_log(const installation::Directory& directory, const PermitLogEntry& note,
+bool append_to_log(const installation::Directory& directory, const PermitLogEntry& note,
                    UnixMillis time) {
   const AsOwner owner(directory.root());
   const std::string file = directory.log("gate");
   std::error_code none;
   const std::uintmax_t size = std::filesystem::file_size(file, none);
   if (!none && size > log_max) std::filesystem::rename(file, file + ".1", none);
-  std::ofstream(file, std::ios::app) << to_json_line(note, time);
+  std::ofstream log(file, std::ios::app);
+  log << to_json_line(note, time) << std::flush;
+  return log.good();
 }
 
 Outcome<bool> StateDirectory::leave(const std::string& chip,

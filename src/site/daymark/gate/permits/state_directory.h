@@ -37,8 +37,8 @@ struct GateState {
 [[nodiscard]] std::optional<JobRecord> job_around(const GateState& state,
                                                   const std::string& groups);
 
-/// Appends to gate.log. Write errors are ignored.
-void append_to_log(const installation::Directory& directory, const PermitLogEntry& note,
+/// Appends to gate.log. Returns false if it could not be written.
+bool append_to_log(const installation::Directory& directory, const PermitLogEntry& note,
                    UnixMillis time);
 
 /// While this object exists, the calling thread accesses files as the owner of the directory. Root

@@ -18,7 +18,7 @@ daymark_library(os_bpf
   PRIVATE_DEPENDS ${LIBBPF_LDFLAGS})
 target_include_directories(daymark_os_bpf SYSTEM PRIVATE ${LIBBPF_INCLUDE_DIRS})
 
-# daymark_bpf_object(TARGET NAME NAMESPACE) compiles NAME.bpf.c and embeds the object file in TARGET, which can get it from
+# daymark_bpf_object(TARGET NAME NAMESPACE [INCLUDED…]) compiles NAME.bpf.c and embeds the object file in TARGET, which can get it from
 #   std::span<const unsigned char> NAMESPACE::NAME_object();
 function(daymark_bpf_object target name namespace)
   set(object ${CMAKE_CURRENT_BINARY_DIR}/${name}.bpf.o)
@@ -37,7 +37,7 @@ function(daymark_bpf_object target name namespace)
     list(TRANSFORM includes PREPEND -idirafter)
     # libbpf reads the definitions of the maps from the debug information. -mcpu fixes the instruction set, whose default depends on
     # the version of clang.
-    add_custom_command(OUTPUT ${source} BYPRODUCTS ${object} DEPENDS ${name}.bpf.c ${embed} VERBATIM
+    add_custom_command(OUTPUT ${source} BYPRODUCTS ${object} DEPENDS ${name}.bpf.c ${ARGN} ${embed} VERBATIM
       COMMENT "Building the eBPF object ${name}" WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
       COMMAND ${DAYMARK_BPF_CLANG} -target ${machine} -mcpu=v2 -O2 -g -fdebug-compilation-dir=. -ffreestanding -Wall -Wextra
         ${includes} -c ${name}.bpf.c -o ${object}

@@ -1,7 +1,6 @@
 // Loads eBPF programs that were written in C and embedded by daymark_bpf_object (CMakeLists.txt).
 //
-// The programs use no CO-RE relocations and no global variables, so the kernel does not need to be
-// built with BTF.
+// Only an object file with CO-RE relocations needs a kernel that was built with BTF.
 #pragma once
 
 #include <cstdint>

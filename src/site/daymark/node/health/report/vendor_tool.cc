@@ -65,16 +65,6 @@ VendorTool tool_of(std::string_view vendor) {
   return {"npu-smi", {{"info"}}, [](Outputs outputs) { return read_npu_smi(outputs[0]); }};
 }
 
-std::optional<std::string> find_tool(std::string_view name, const ToolOptions& options) {
-  for (const std::string& directory : options.directories) {
-    std::string path = directory + "/" + std::string(name);
-    std::error_code ignored;
-    if (std::filesystem::is_regular_file(path, ignored) && ::access(path.c_str(), X_OK) == 0)
-      return path;
-  }
-  return std::nullopt;
-}
-
 /// amd-smi is a Python program, which would otherwise write its bytecode cache.
 std::vector<std::string> tool_environment(const ToolOptions& options) {
   std::vector<std::string> out = options.environment;
@@ -143,6 +133,16 @@ ToolRun run_tool_once(const ToolArguments& arguments, const ToolOptions& options
 }
 
 }  // namespace
+
+std::optional<std::string> find_tool(std::string_view name, const ToolOptions& options) {
+  for (const std::string& directory : options.directories) {
+    std::string path = directory + "/" + std::string(name);
+    std::error_code ignored;
+    if (std::filesystem::is_regular_file(path, ignored) && ::access(path.c_str(), X_OK) == 0)
+      return path;
+  }
+  return std::nullopt;
+}
 
 ToolOptions system_tool_options() {
   ToolOptions out;

@@ -26,6 +26,10 @@ struct ToolOptions {
 /// which the vendors install their tools.
 [[nodiscard]] ToolOptions system_tool_options();
 
+/// Returns the path of the first program with this name in the options' directories.
+[[nodiscard]] std::optional<std::string> find_tool(std::string_view name,
+                                                   const ToolOptions& options);
+
 struct ToolResult {
   std::string_view tool;  ///< "nvidia-smi", "amd-smi" or "npu-smi".
   /// errc::device_tool_missing, device_tool_failed, device_tool_timeout or device_tool_output.
