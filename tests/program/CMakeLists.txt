@@ -5,7 +5,7 @@ set(programs ascend_attestation bmc driver_table ascend_node isolation catalogue
 # A sanitizer keeps freed memory back: what its programs use says nothing. Others can't load its libraries. 128 answers take minutes,
 # and schedulers, engines and short permits don't wait for programs that start slowly.
 if(NOT DAYMARK_SANITIZE)
-  list(APPEND programs many_evidences pcp auditor_afternoon slurm_gate slurm_gres slurm_install containers gate_systemd gate_enforce redteam_all proxy kubernetes_api_server)
+  list(APPEND programs many_evidences pcp auditor_afternoon slurm_gate slurm_gres slurm_install containers gate_systemd gate_enforce gate_gpus gate_upgrade redteam_all proxy kubernetes_api_server)
 endif()
 # These tests start an installation, which takes the first free ports, including those of another one that is restarting. Each gets
 # its own network namespace if the machine allows it. Otherwise they run one at a time, as those that use a system service always do.
@@ -40,3 +40,8 @@ add_executable(gate_keeper gate_keeper.cc)
 target_link_libraries(gate_keeper PRIVATE daymark::gate_kernel fmt::fmt daymark_test_flags)
 target_precompile_headers(gate_keeper REUSE_FROM daymark_pch)
 set_target_properties(gate_keeper PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/fakes)
+# The kernel gate's unit tests again, with its program for Linux before 6.1.
+if(EXISTS /sys/kernel/btf/vmlinux AND NOT DAYMARK_REDUCED)
+  daymark_add_gtest(gate_kernel_btf site_tests gate_kernel --gtest_filter=GateProgramTest.*:KernelGateTest.*)
+  set_tests_properties(gate_kernel_btf PROPERTIES ENVIRONMENT DAYMARK_GATE_BTF=1)
+endif()

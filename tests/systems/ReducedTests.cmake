@@ -17,7 +17,7 @@ endfunction()
 daymark_skip_tests("this build has no ldns" ENTRIES locate_fleet guide_locate
   UNIT Dns.* ObserveTest.* ResponderTest.* Results.AreReadHoweverTheyWereSaved Results.ADamagedEntryIsNamed)
 daymark_skip_tests("this build has no libbpf" UNIT ElfObject.* GateProgramTest.* KernelGateTest.*
-  ENTRIES device_gate egress gate_enforce guide_enforcement)
+  ENTRIES device_gate egress gate_enforce gate_gpus guide_enforcement)
 daymark_skip_tests("this build has no protozero" NOT_BUILT gpu_request_test.cc kubelet_test.cc)
 daymark_skip_tests("this build has no tpm2-tss" UNIT TpmNamesTest.* TpmQuote.SaysWhyThereIsNoTpm
   ENTRIES governor_eat guide_tpm seal_tpm stocktake tpm_port NOT_BUILT nv_rate_test.cc tss_test.cc)
