@@ -1,10 +1,4 @@
 # A token is a secret and works once. It is never logged or put on a command line.
-- name: Check that the authority is named
-  ansible.builtin.assert:
-    that: daymark_authority | length > 0
-    fail_msg: Set daymark_authority to the machine that runs the fleet's authority.
-    quiet: true
-
 - name: Create a join token
   ansible.builtin.command:
     argv: [runuser, -u, "{{ daymark_authority_user }}", --, "{{ daymark_authority_program }}", up, token, --dir, "{{ daymark_authority_home }}", --json]
