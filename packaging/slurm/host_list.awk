@@ -3,7 +3,7 @@
 # Puts the items into out[1], out[2] and so on, and returns their number.
 function expand_list(text, out,    size, item_end) {
   split("", out)
-  size = 0
+  size = expand_steps = 0
   while (match(text, /^([^[,]|\[[^]]*\])+/)) {
     item_end = RLENGTH
     size = expand_item("", substr(text, 1, item_end), out, size)
@@ -23,7 +23,7 @@ function expand_item(prefix, text, out, size,    ranges, count, at, rest, ends, 
   count = split(substr(text, RSTART + 1, RLENGTH - 2), ranges, ",")
   for (at = 1; at <= count; at++) {
     if (split(ranges[at], ends, "-") == 1) ends[2] = ends[1]
-    for (number = ends[1] + 0; number <= ends[2] + 0 && ++expand_steps <= 1000000; number++)
+    for (number = ends[1] + 0; number <= ends[2] + 0 && ++expand_steps <= 100000; number++)
       size = expand_item(prefix sprintf("%0" length(ends[1]) "d", number), rest, out, size)
   }
   return size

@@ -1,5 +1,5 @@
-# Computes the output of job_gres.sh. `names` lists the GRES that count, and `table` is a file with the output of node_gres.sh. If
-# `asked` is 1, the input is the output of `scontrol --details show job`.
+# Computes the output of job_gres.sh. `names` lists the GRES that count, and `table` is a file with the output of node_gres.sh. The
+# input is the output of `scontrol --details show job`, or empty. Unless `asked` is 1, it is used only for the job's size.
 
 function max(a, b) { return a > b ? a : b }
 function min(a, b) { return a < b ? a : b }
@@ -84,6 +84,26 @@ function gpu_indexes(text,    item, out) {
   return out
 }
 
+function count_indexes(list,    numbers) { return list ~ /^[0-9,-]+$/ ? expand_list("[" list "]", numbers) : 0 }
+
+# Returns the job's GPUs of the `gpu` GRES on all nodes, given those on this node. Without the controller's description, and for
+# shares of a GPU, it assumes that every node has as many.
+function total_gpus(here,    gres_here) {
+  gres_here = count_indexes(gpu_list)
+  if (descriptions != 1 || all_types == "" || gres_here == 0) return max(here * nodes, here + gres_elsewhere)
+  # A GRES may be a MIG instance or several chips. The other nodes are assumed to have this node's ratio.
+  return here + max(gpu_nodes_elsewhere, int((gres_elsewhere * here + gres_here - 1) / gres_here))
+}
+
+# Returns one file for each of the node's `gpu` GRES, in the order of their indexes.
+function node_gpus(    at, files, out) {
+  for (at = 0; ("gpu", at) in files_of; at++) {
+    split(files_of["gpu", at], files, ",")
+    out = out (at ? "," : "") files[1]
+  }
+  return out
+}
+
 BEGIN {
   split(names, listed, ",")
   for (position in listed) counted[listed[position]] = 1
@@ -101,11 +121,16 @@ BEGIN {
 /^     Nodes=[^ ]+ CPU_IDs=.* GRES=/ {
   group_size = expand_list(substr($1, 7), group)
   others += group_size * count_gres(substr($NF, 6))
+  gres_each = ("gpu" in counted) ? count_indexes(gpu_indexes(substr($NF, 6))) : 0
   for (position = 1; position <= group_size; position++) {
-    if (group[position] != ENVIRON["SLURMD_NODENAME"]) continue
-    others_here = max(others_here, count_gres(substr($NF, 6), 1))
+    if (group[position] != ENVIRON["SLURMD_NODENAME"]) {
+      gres_elsewhere += gres_each
+      if (gres_each > 0) gpu_nodes_elsewhere++
+      continue
+    }
+    others_here = max(others_here, count_gres(substr($NF, 6), asked))
     all_types = gpu_indexes(substr($NF, 6))
-    if (gpu_list != "" && all_types != "") gpu_list = (descriptions ? gpu_list "," : "") all_types
+    if (asked && gpu_list != "" && all_types != "") gpu_list = (descriptions ? gpu_list "," : "") all_types
     descriptions++
   }
 }
@@ -124,8 +149,7 @@ END {
   if (gpu_list ~ /^[!-~]+$/ && is_complete) print "SLURM_JOB_GPUS=" gpu_list
   if (devices != "" && !is_unmapped && is_complete) print "DAYMARK_DEVICES=" devices
   if (instances != "" && !is_unmapped && is_complete) print "DAYMARK_MIG=" instances
-  # Slurm reports only this node's `gpu` GRES, so assume that every node has as many.
-  total = gpus * nodes + others
+  total = total_gpus(gpus) + others
   # One GRES may consist of several chips.
   if (listed_here > gpus + others_here && descriptions == 1) {
     total = int(total * listed_here / (gpus + others_here))
@@ -133,4 +157,5 @@ END {
   }
   if (total > 0) printf "DAYMARK_CHIPS=%d\n", min(total, 2 ^ 30)
   if (!asked || is_answered) printf "DAYMARK_CHIPS_HERE=%d\n", min(gpus + others_here, 2 ^ 30)
+  if (gpus > 0 && ("gpu", 0) in files_of) print "DAYMARK_NODE_GPUS=" node_gpus()
 }

@@ -7,6 +7,7 @@
 #   DAYMARK_MIG         FILE=PROFILE for each of its MIG instances on this node
 #   DAYMARK_CHIPS       its number of GPUs on all nodes
 #   DAYMARK_CHIPS_HERE  its number of GPUs on this node; missing if it could not be counted
+#   DAYMARK_NODE_GPUS   the device files of all `gpu` GRES of this node, in the order of Slurm's indexes
 PATH=/usr/bin:/bin
 scripts=${0%/*}
 table=${DAYMARK_JOBS:-/run/daymark/jobs}/.gres-${SLURMD_NODENAME:-}
@@ -64,6 +65,9 @@ count() { awk -v names="$names" -v table="$table" -v asked="$1" -f "$scripts/hos
 [ -z "${SLURMD_NODENAME:-}" ] || table_is_current 2>/dev/null || write_table
 if [ -n "${SLURMD_NODENAME:-}" ] && needs_controller; then
   describe_job | count 1
+elif [ -n "${SLURMD_NODENAME:-}" ] && [ -n "${SLURM_JOB_GPUS:-}" ] && [ "${SLURM_JOB_NUM_NODES:-}" != 1 ]; then
+  # The job's other nodes may have more or fewer GPUs.
+  describe_job | count 0
 else
   count 0 </dev/null
 fi

@@ -70,6 +70,8 @@ struct Job {
   std::uint32_t gpus_here = 0;
   std::uint32_t gpus = 0;  ///< On all nodes.
   bool is_counted = true;  ///< If false, it may have more GPUs.
+  /// The device files of all of the node's GPUs, by Slurm's index.
+  std::vector<std::string> node_gpus;
 };
 
 using Variables = std::map<std::string, std::string>;
@@ -77,7 +79,7 @@ using Variables = std::map<std::string, std::string>;
 /// What the check decided. Slurm gives its callbacks no way to pass state to each other.
 struct Decision {
   Settings settings;
-  bool has_gpus = false;
+  Job job;
   std::string refusal;   ///< Empty if the tasks may start.
   pid_t slurmstepd = 0;  ///< The process that made the decision.
 } decision;
@@ -85,6 +87,14 @@ struct Decision {
 std::uint32_t number_in(std::string_view text) {
   std::uint32_t out = 0;
   std::from_chars(text.data(), text.data() + text.size(), out);
+  return out;
+}
+
+std::vector<std::string> split_list(const std::string& list) {
+  std::vector<std::string> out;
+  std::istringstream items(list);
+  for (std::string item; std::getline(items, item, ',');)
+    out.push_back(item);
   return out;
 }
 
@@ -275,6 +285,7 @@ Job read_job(spank_t spank, const Settings& settings) {
   out.is_counted = !counts["DAYMARK_CHIPS_HERE"].empty();
   out.gpus_here = number_in(counts["DAYMARK_CHIPS_HERE"]);
   out.gpus = std::max(out.gpus_here, number_in(counts["DAYMARK_CHIPS"]));
+  out.node_gpus = split_list(counts["DAYMARK_NODE_GPUS"]);
   return out;
 }
 
@@ -354,6 +365,27 @@ bool wait_for_kernel_gate(const Settings& settings) {
   return Clock::now() < end;
 }
 
+/// A device program causes EPERM, whereas file permissions cause EACCES.
+bool is_refused(const std::string& device) {
+  return access(device.c_str(), R_OK) != 0 && errno == EPERM;
+}
+
+/// Converts a list of Slurm's indexes to positions among the GPUs that this process may open. The
+/// list is returned unchanged if it has a UUID or a refused GPU. With ConstrainDevices=yes it is
+/// already 0,1,..., which therefore never changes.
+std::string renumbered(const std::string& list, const std::vector<std::string>& node_gpus) {
+  std::string out;
+  for (const std::string& item : split_list(list)) {
+    const std::uint32_t index = number_in(item);
+    if (item != std::to_string(index) || index >= node_gpus.size()) return list;
+    const auto gpu = node_gpus.begin() + index;
+    if (is_refused(*gpu)) return list;
+    if (!out.empty()) out += ',';
+    out += std::to_string(index - std::count_if(node_gpus.begin(), gpu, is_refused));
+  }
+  return out;
+}
+
 bool has_tasks(spank_t spank) {
   std::uint32_t step = 0;
   spank_get_item(spank, S_JOB_STEPID, &step);
@@ -376,9 +408,8 @@ int slurm_spank_init_post_opt(spank_t spank, int count, char* words[]) {
   try {
     decision.slurmstepd = getpid();
     decision.settings = read_settings(std::vector<std::string_view>(words, words + count));
-    const Job job = read_job(spank, decision.settings);
-    decision.has_gpus = job.gpus_here > 0;
-    decision.refusal = check_job(job, decision.settings);
+    decision.job = read_job(spank, decision.settings);
+    decision.refusal = check_job(decision.job, decision.settings);
   } catch (const std::exception& failed) {
     slurm_error("daymark: %s", failed.what());
   }
@@ -388,7 +419,7 @@ int slurm_spank_init_post_opt(spank_t spank, int count, char* words[]) {
 /// Waits for the job's permit. At this point the job's cgroup exists, and no task runs until this
 /// has returned for all of them.
 int slurm_spank_task_post_fork(spank_t spank, int /*count*/, char* /*words*/[]) {
-  if (!decision.has_gpus || !decision.refusal.empty()) return ESPANK_SUCCESS;
+  if (decision.job.gpus_here == 0 || !decision.refusal.empty()) return ESPANK_SUCCESS;
   try {
     if (is_first_task(spank) && !wait_for_kernel_gate(decision.settings)) {
       slurm_error("daymark: the kernel gate did not answer, so opening a GPU may fail at first");
@@ -407,5 +438,22 @@ int slurm_spank_task_init_privileged(spank_t spank, int /*count*/, char* /*words
   if (is_first_task(spank)) slurm_error("daymark: %s", decision.refusal.c_str());
   if (getpid() != decision.slurmstepd) _exit(1);
   return -1;
+}
+
+/// The vendors' runtimes number only the GPUs that they can open, and a permit opens only the job's
+/// own. This runs in the task's process and cgroup, after the wait for the permit, and after Slurm
+/// has applied --gpu-bind to the variables.
+int slurm_spank_task_init(spank_t spank, int /*count*/, char* /*words*/[]) {
+  try {
+    for (const char* const name :
+         {"CUDA_VISIBLE_DEVICES", "ROCR_VISIBLE_DEVICES", "GPU_DEVICE_ORDINAL"}) {
+      std::array<char, 4096> list{};
+      if (spank_getenv(spank, name, list.data(), list.size()) != ESPANK_SUCCESS) continue;
+      spank_setenv(spank, name, renumbered(list.data(), decision.job.node_gpus).c_str(), 1);
+    }
+  } catch (const std::exception& failed) {
+    slurm_error("daymark: %s", failed.what());
+  }
+  return ESPANK_SUCCESS;
 }
 }

@@ -53,6 +53,14 @@ gets counted "16 16" --gres=npu:16
 gets npu09 "davinci0,davinci1 2 2" --gres=npu:b:2 --export=ALL,SLURM_JOB_GPUS=,SLURMD_NODENAME=typed,DAYMARK_CHIPS=0
 # A name that looks like scontrol's output neither lowers the count nor claims another job's device.
 gets npu09 "3 2" --gres=npu:b:2 --job-name=$'x\n   JOB_GRES=npu:0\n     Nodes=npu09 CPU_IDs=0 Mem=0 GRES=npu:1(IDX:0)'
+# Each node finds the size of a job whose nodes have different numbers of GPUs.
+sizes() { # SRUN_OPTION…
+  # shellcheck disable=SC2016 # the job expands it
+  timeout 60 srun --quiet --nodes=2 "$@" sh -c 'cat "$0/slurm-$SLURM_JOB_ID"' "$work/jobs" | sed -n 's/^DAYMARK_CHIPS=//p' | xargs
+}
+same "unequal nodes with several types" "5 5" "$(sizes --nodelist typed,amd --gpus=5)"
+same "a long list in the job's name does not hide the nodes" "5 5" \
+  "$(sizes --nodelist typed,amd --gpus=5 --job-name=$'x\n     Nodes=n[1-2000000] CPU_IDs=0 Mem=0 GRES=')"
 # The last task of an array has the array's ID, and the first part of a heterogeneous job has that job's.
 batch_gets() { # WHAT EXPECTED SBATCH_OPTION…
   local job
@@ -76,6 +84,11 @@ slurm_nodes="shards mps" slurm_gres_types=gpu,shard,mps slurm_gres_shards=gpu:3,
 start
 gets shards "nvidia3 1 1" --gres=shard:2
 gets mps "nvidia1 1 1" --gres=mps:50
+same "unequal nodes with one type" "5 5" "$(sizes --gpus=5)"
+same "a job that the controller does not describe keeps its devices, and its size is estimated" \
+  "DAYMARK_DEVICES=$dev/nvidia2 DAYMARK_CHIPS=2 DAYMARK_CHIPS_HERE=1" \
+  "$(DAYMARK_JOBS=$work/jobs SLURMD_NODENAME=mps SLURM_JOB_ID=999 SLURM_JOB_GPUS=1 SLURM_JOB_NUM_NODES=2 packaging/slurm/job_gres.sh 2>&1 |
+    grep -E '^DAYMARK_(DEVICES|CHIPS)' | xargs)"
 
 # Slurm's own simulation of AutoDetect. The links give the PCI order, which here differs from that of the minor numbers.
 clear_slurm
