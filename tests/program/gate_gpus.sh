@@ -56,18 +56,18 @@ check_suspension() {
 
 check_admin() {
   local tool
-  admin() { inside session.scope env SUDO_USER=ada PATH="$work:$PATH" daymark gate admin -- "$@"; }
+  admin() { inside session.scope env --default-signal=HUP SUDO_USER=ada PATH="$work:$PATH" daymark gate admin "$@"; }
   for tool in nvidia-smi amd-smi npu-smi; do
     printf '%s\n' '#!/bin/bash' "$(declare -f openable)" 'openable; eval "$2"' | install /dev/stdin "$work/$tool"
     same "$tool opens every GPU" "0 1 2 ctl" "$(admin $tool --json)"
     check "and is logged" grep "\"event\":\"admin\".*ada ran $work/$tool --json" "$log"
   done
-  admin nvidia-smi -e 'exit 9' >/dev/null
+  admin -- nvidia-smi -e 'exit 9' >/dev/null
   same "the exit status is the tool's" 9 $?
   admin nvidia-smi -e "echo \$PPID >$work/admin; exec sleep 1000" >/dev/null &
   until_true test -s "$work/admin"
   opens "meanwhile the rest of the session opens nothing" session.scope ""
-  kill "$(<"$work/admin")" && wait $!
+  kill -HUP "$(<"$work/admin")" && wait $!
   same "no cgroup is left" "" "$(find "$slice/session.scope" -mindepth 1 -type d)"
   check "another program is refused" refuses "gate open" admin bash
   mv "$log" "$log.old" && mkdir "$log"

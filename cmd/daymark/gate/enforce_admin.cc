@@ -6,10 +6,9 @@
 #include "common/home.h"
 #include "gate/calling_user.h"
 #include "gate/subcommands.h"
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <unistd.h>
 
+#include "daymark/base/shell.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/errors.h"
@@ -41,10 +40,11 @@ Outcome<void> log_admin_command(const std::vector<std::string>& command, UnixMil
   // The entry must not go to another directory because DAYMARK_HOME is wrong.
   DAYMARK_CHECK(cluster::local_governors(home_folder()));
   const installation::Directory home(home_folder());
+  std::string words = calling_user() + " ran";
+  for (const std::string& word : command)
+    words += " " + shell_quoted(word);
   const permits::PermitLogEntry entry{
-      .event = permits::PermitEvent::admin,
-      .detail = sanitise(fmt::format("{} ran {}", calling_user(), fmt::join(command, " "))),
-      .program = command.front()};
+      .event = permits::PermitEvent::admin, .detail = sanitise(words), .program = command.front()};
   if (permits::append_to_log(home, entry, now)) return {};
   return refuse(errc::file_not_written, home.log("gate"));
 }
@@ -55,6 +55,8 @@ Outcome<Exit> run_gate_admin(std::vector<std::string> command, const Session& se
   // This process must outlive the tool, so that it can end the permit.
   std::stop_source ending;
   const net::StopSignals signals([&] { ending.request_stop(); });
+  const auto stop_on_hangup = [](int /*number*/) { ::kill(::getpid(), SIGTERM); };
+  if (std::signal(SIGHUP, SIG_IGN) != SIG_IGN) (void)std::signal(SIGHUP, stop_on_hangup);
   const auto run_tool = [&]() -> Outcome<int> {
     DAYMARK_CHECK(log_admin_command(command, session.clock()->now()));
     const os::ProcessOptions options{
@@ -72,7 +74,8 @@ void add_gate_admin(CLI::App& family, Session& session) {
   auto arguments = std::make_shared<std::vector<std::string>>();
   CLI::App* command = family.add_subcommand(
       "admin", "Run nvidia-smi, amd-smi or npu-smi as root while the kernel gate is closed");
-  command->add_option("tool", *arguments, "The tool and its arguments, after --")->required();
+  command->add_option("tool", *arguments, "The tool and its arguments")->required();
+  command->positionals_at_end();
   command->footer(
       "The command is recorded in the gate's log. The output and the exit status are the tool's.\n"
       "Example: daymark gate admin -- nvidia-smi -L");

@@ -45,7 +45,7 @@ std::string prediction_text(const Prediction& one, const Session& session) {
   for (const kernel::Holder& holder : one.holders)
     add_detail(fmt::format("{} (process {}) has a GPU open", holder.name, holder.process));
   for (const permits::GpuFile& file : one.other_gpus) {
-    add_detail(fmt::format("it has {} ({}) open, which its permit does not cover", file.path,
+    add_detail(fmt::format("it has {} ({}) open, which is not one of its GPUs", file.path,
                            file.gpu.empty() ? "an unknown GPU" : file.gpu));
   }
   for (const std::string& program : one.logged)

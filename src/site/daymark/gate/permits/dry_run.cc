@@ -42,14 +42,6 @@ std::vector<std::string> with_service_rules(std::vector<std::string> patterns,
   return patterns;
 }
 
-void keep_open_files(std::vector<GpuFile>& files, const std::vector<kernel::Holder>& holders) {
-  std::erase_if(files, [&](const GpuFile& file) {
-    return std::ranges::none_of(holders, [&](const kernel::Holder& holder) {
-      return std::ranges::binary_search(holder.devices, file.device);
-    });
-  });
-}
-
 class Predictor {
  public:
   Predictor(const EnforcingOptions& options, const GpuUsers& users)
@@ -62,13 +54,11 @@ class Predictor {
     if (job.is_keeper || request.is_keeper) out.verdict = Verdict::allowed;
     if (job.is_keeper) out.workload = job.name.substr(job.name.find(':') + 1);
     if (request.chips == 0) return;
-    GpuRequest pinned = request;
-    const auto record = std::ranges::find(users_.records, job.name, &JobRecord::name);
-    if (record != users_.records.end() && allocator.has_chosen(request, record->chips))
-      pinned.gpus = record->chips;
-    const Outcome<std::vector<std::string>> gpus = allocator.predict(pinned);
-    out.gpus = gpus.value_or(pinned.gpus);
-    if (gpus) out.other_gpus = excluded_files(users_.files, request, *gpus);
+    const Outcome<std::vector<std::string>> gpus =
+        allocator.predict(request, open_gpus(users_.files, out.holders));
+    out.gpus = gpus.value_or(request.gpus);
+    if (gpus)
+      out.other_gpus = open_files(excluded_files(users_.files, request, *gpus), out.holders);
     out.verdict = gpus ? Verdict::permitted : Verdict::frozen;
     if (!gpus) out.reason = gpus.error();
   }
@@ -99,7 +89,6 @@ class Predictor {
   std::vector<Prediction> finish() && {
     std::vector<Prediction> out;
     for (auto& [name, one] : by_workload_) {
-      keep_open_files(one.other_gpus, one.holders);
       const bool uses_gpus =
           !one.gpus.empty() || one.reason || !one.holders.empty() || !one.logged.empty();
       if (uses_gpus) out.push_back(std::move(one));
@@ -166,10 +155,10 @@ std::vector<LoggedAttempt> attempts_in_log(std::string_view lines, UnixMillis fr
 std::vector<Prediction> predict(const EnforcingOptions& options, const GpuUsers& users,
                                 GpuRequestFinder& requests, GpuAllocator& allocator) {
   Predictor predictor(options, users);
-  for (const FoundJob& job : users.jobs)
-    predictor.add_job(job, job.is_keeper ? GpuRequest{} : requests.of(job), allocator);
   for (const kernel::Holder& holder : users.holders)
     predictor.entry_at(holder.group).holders.push_back(holder);
+  for (const FoundJob& job : users.jobs)
+    predictor.add_job(job, job.is_keeper ? GpuRequest{} : requests.of(job), allocator);
   for (const LoggedAttempt& attempt : users.attempts) {
     if (predictor.is_configured(attempt)) continue;
     Prediction& entry = predictor.entry_at(attempt.cgroup);
@@ -192,8 +181,7 @@ Outcome<DryRun> dry_run(const EnforcingOptions& options, std::vector<GovernorCon
   const kernel::Holders holders = holders_of(options.guarded);
   const GpuUsers users{
       scanner.look(), holders.list, recent_attempts(options.folder, clock.now()),
-      gpu_files(oci::find_accelerator_files(options.guarded), options.gpus, allocator),
-      read_gate_state(options.folder).value_or(GateState{}).jobs};
+      gpu_files(oci::find_accelerator_files(options.guarded), options.gpus, allocator)};
   DryRun out{predict(options, users, requests, allocator), {}};
   if (holders.unseen != 0) {
     out.warnings.push_back(fmt::format(

@@ -52,7 +52,6 @@ struct GpuUsers {
   std::vector<kernel::Holder> holders;
   std::vector<LoggedAttempt> attempts;
   std::vector<GpuFile> files = {};
-  std::vector<JobRecord> records = {};  ///< The running gate's jobs, with the GPUs that it chose.
 };
 
 /// Jobs that were given no GPU and have not opened one are left out.

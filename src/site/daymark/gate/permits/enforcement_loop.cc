@@ -133,7 +133,12 @@ class EnforcementLoop {
     out.id_of = [this](const std::string& job) { return usage::job_id(directory_.label_of(job)); };
     out.note = [this](const PermitLogEntry& note) { log(note); };
     out.count = peers_.count;
-    out.has_gpu_open = [this](const FoundJob& job) { return has_gpu_open(job, options_.guarded); };
+    out.has_gpu_open = [this](const FoundJob& job) {
+      return !holders_in(job, options_.guarded).empty();
+    };
+    out.open_gpus = [this](const FoundJob& job) {
+      return open_gpus(gpu_files_, holders_in(job, options_.guarded));
+    };
     out.is_opened = peers_.is_opened;
     out.observes = options_.observes;
     out.excluded = [this](const GpuRequest& request, const std::vector<std::string>& gpus) {

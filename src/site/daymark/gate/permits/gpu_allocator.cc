@@ -51,6 +51,10 @@ void add_permit(const std::string& chip, const governor::Permit& permit, GpuGran
   if (permit.finding != Errc{}) to.finding = permit.finding;
 }
 
+bool uses(const GrantRequest& request, const std::string& gpu) {
+  return std::ranges::count(request.in_use, gpu) > 0;
+}
+
 /// Whether another GPU might grant what this one refused.
 bool is_specific_to_gpu(Errc code) {
   return code == errc::gov_other_job || code == errc::gov_suspended || code == errc::gov_lapsed ||
@@ -160,7 +164,17 @@ Outcome<std::vector<GpuAllocator::Chip*>> GpuAllocator::candidates(const GrantRe
     const bool may_answer = is_limited(chip) || !needs_licence || !out.empty();
     if (chip->is_free() && may_answer) out.push_back(chip);
   }
-  return out;
+  return needs_licence ? out : with_used_first(std::move(out), request);
+}
+
+/// A single-GPU job that already shares a GPU with another job stays there.
+std::vector<GpuAllocator::Chip*> GpuAllocator::with_used_first(std::vector<Chip*> chips,
+                                                               const GrantRequest& request) {
+  const auto is_used = [&](const Chip* chip) { return uses(request, chip->governor.name); };
+  if (request.need.world == 1 && std::ranges::none_of(chips, is_used))
+    std::ranges::copy_if(present_chips(), std::back_inserter(chips), is_used);
+  std::ranges::stable_partition(chips, is_used);
+  return chips;
 }
 
 /// Renews the GPU's current permit, which may belong to a job that this one shares the GPU with.
@@ -193,16 +207,19 @@ Outcome<GpuGrant> GpuAllocator::get(const GrantRequest& request) {
   return get_cards(converted);
 }
 
-Outcome<std::vector<std::string>> GpuAllocator::predict(const GpuRequest& request) {
+Outcome<std::vector<std::string>> GpuAllocator::predict(const GpuRequest& request,
+                                                        const std::vector<std::string>& in_use) {
   const GpuRequest need = cards_of(request);
   DAYMARK_TRY(const std::vector<Chip*> named, named_chips(need));
   std::vector<std::string> out;
   Failure why(errc::admission_chips, "", std::to_string(present_chips().size()));
-  for (const Chip* const chip : named.empty() ? present_chips() : named) {
+  const GrantRequest grant{.job = {}, .need = need, .life = {}, .in_use = in_use};
+  for (const Chip* const chip : named.empty() ? with_used_first(present_chips(), grant) : named) {
     const Outcome<void> allowed = predict_on(chip->governor, need);
     if (allowed) out.push_back(chip->governor.name);
     if (out.size() == need.chips) return out;
     if (!allowed) why = allowed.error();
+    if (!allowed && uses(grant, chip->governor.name)) break;
   }
   return std::unexpected(std::move(why));
 }
@@ -223,7 +240,7 @@ Outcome<GpuGrant> GpuAllocator::get_cards(const GrantRequest& request) {
       continue;
     }
     why = permit.error();
-    const bool has_choice = request.need.named.empty() && request.need.gpus.empty();
+    const bool has_choice = request.need.accepts_any() && !uses(request, chip->governor.name);
     if (!has_choice || !is_specific_to_gpu(why.error.code)) break;
   }
   const bool is_enough = out.chips.size() == request.need.chips;

@@ -36,6 +36,9 @@ struct GrantRequest {
   GpuRequest need;
   Millis life;
   bool is_other = false;  ///< The request has changed since the job's permits were issued.
+  /// The GPUs that the job has open. A job that accepts any GPUs gets these first, and is refused
+  /// if one of them refuses. With a permit for another GPU, it would continue on a suspended one.
+  std::vector<std::string> in_use = {};
 };
 
 /// Not thread-safe.
@@ -52,18 +55,13 @@ class GpuAllocator {
 
   /// The GPUs on which the job would be permitted once their licences apply. It takes no permit,
   /// and disregards other jobs. Errors: as for get().
-  [[nodiscard]] Outcome<std::vector<std::string>> predict(const GpuRequest& request);
+  [[nodiscard]] Outcome<std::vector<std::string>> predict(
+      const GpuRequest& request, const std::vector<std::string>& in_use = {});
 
   void end(const JobId& job);
 
   /// Converts a request from dies and partitions to cards.
   [[nodiscard]] GpuRequest cards_of(const GpuRequest& need) const;
-
-  /// Whether the request accepts any GPUs, and `granted` are as many as it needs.
-  [[nodiscard]] bool has_chosen(const GpuRequest& need,
-                                const std::vector<std::string>& granted) const {
-    return need.gpus.empty() && need.named.empty() && granted.size() == cards_of(need).chips;
-  }
 
   /// The name of the GPU that has the die or partition at this position, or an empty string.
   [[nodiscard]] std::string gpu_at(unsigned position);
@@ -98,6 +96,8 @@ class GpuAllocator {
   [[nodiscard]] Outcome<std::vector<Chip*>> named_chips(const GpuRequest& need);
   [[nodiscard]] Outcome<GpuGrant> get_cards(const GrantRequest& request);
   [[nodiscard]] Outcome<std::vector<Chip*>> candidates(const GrantRequest& request);
+  [[nodiscard]] std::vector<Chip*> with_used_first(std::vector<Chip*> chips,
+                                                   const GrantRequest& request);
   [[nodiscard]] static Outcome<governor::Permit> permit_on(const Chip& chip,
                                                            const GrantRequest& request);
   void give_back(Chip& chip);

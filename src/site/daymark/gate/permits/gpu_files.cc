@@ -42,4 +42,22 @@ std::vector<GpuFile> excluded_files(std::vector<GpuFile> files, const GpuRequest
   return files;
 }
 
+std::vector<GpuFile> open_files(std::vector<GpuFile> files,
+                                std::span<const kernel::Holder> holders) {
+  std::erase_if(files, [&](const GpuFile& file) {
+    return std::ranges::none_of(holders, [&](const kernel::Holder& holder) {
+      return std::ranges::binary_search(holder.devices, file.device);
+    });
+  });
+  return files;
+}
+
+std::vector<std::string> open_gpus(const std::vector<GpuFile>& files,
+                                   std::span<const kernel::Holder> holders) {
+  std::vector<std::string> out;
+  for (const GpuFile& file : open_files(files, holders))
+    if (!file.gpu.empty() && std::ranges::count(out, file.gpu) == 0) out.push_back(file.gpu);
+  return out;
+}
+
 }  // namespace daymark::permits

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "daymark/gate/kernel/holders.h"
 #include "daymark/gate/permits/gpu_allocator.h"
 
 namespace daymark::permits {
@@ -29,5 +30,13 @@ struct GpuFile {
 [[nodiscard]] std::vector<GpuFile> excluded_files(std::vector<GpuFile> files,
                                                   const GpuRequest& request,
                                                   std::span<const std::string> own);
+
+/// The files that one of the processes has open.
+[[nodiscard]] std::vector<GpuFile> open_files(std::vector<GpuFile> files,
+                                              std::span<const kernel::Holder> holders);
+
+/// The names of the installation's GPUs that one of the processes has open.
+[[nodiscard]] std::vector<std::string> open_gpus(const std::vector<GpuFile>& files,
+                                                 std::span<const kernel::Holder> holders);
 
 }  // namespace daymark::permits

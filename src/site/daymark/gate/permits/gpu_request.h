@@ -40,6 +40,8 @@ struct GpuRequest {
   /// The scheduler chose the GPUs without identifying them, so the permit must open all of them.
   bool is_guessed = false;
 
+  [[nodiscard]] bool accepts_any() const { return gpus.empty() && named.empty(); }
+
   friend bool operator==(const GpuRequest&, const GpuRequest&) = default;
 };
 

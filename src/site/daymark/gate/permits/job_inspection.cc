@@ -25,12 +25,15 @@ kernel::Holders holders_of(std::span<const oci::AcceleratorNumber> devices) {
   return kernel::find_holders(numbers);
 }
 
-bool has_gpu_open(const FoundJob& job, std::span<const oci::AcceleratorNumber> devices) {
+std::vector<kernel::Holder> holders_in(const FoundJob& job,
+                                       std::span<const oci::AcceleratorNumber> devices) {
   const std::vector<int> own = processes_of(job);
-  if (own.empty()) return false;
-  return std::ranges::any_of(holders_of(devices).list, [&](const kernel::Holder& holder) {
-    return std::ranges::find(own, static_cast<int>(holder.process)) != own.end();
+  if (own.empty()) return {};
+  std::vector<kernel::Holder> out = holders_of(devices).list;
+  std::erase_if(out, [&](const kernel::Holder& holder) {
+    return std::ranges::find(own, static_cast<int>(holder.process)) == own.end();
   });
+  return out;
 }
 
 std::vector<int> steps_beside_slurmd(const std::vector<FoundJob>& jobs) {

@@ -14,8 +14,9 @@ namespace daymark::permits {
 /// All processes that have one of the devices open.
 [[nodiscard]] kernel::Holders holders_of(std::span<const oci::AcceleratorNumber> devices);
 
-[[nodiscard]] bool has_gpu_open(const FoundJob& job,
-                                std::span<const oci::AcceleratorNumber> devices);
+/// Like holders_of, for the processes of one job.
+[[nodiscard]] std::vector<kernel::Holder> holders_in(
+    const FoundJob& job, std::span<const oci::AcceleratorNumber> devices);
 
 /// Slurm's step daemons in slurmd's own cgroup, which is always allowed. They stay there if Slurm
 /// does not use cgroup v2.

@@ -103,11 +103,14 @@ void PermitManager::update_jobs(const std::vector<FoundJob>& jobs) {
   for (const FoundJob& job : jobs) {
     const auto known = jobs_.find(job.name);
     if (known == jobs_.end()) {
-      add_job(job);
+      if (job.chips == 0) add_job(job);
     } else if (known->second.job != job) {
       update_cgroups(known->second, job);
     }
   }
+  // Services come last, so that they do not take a GPU that a scheduler has given to a job.
+  for (const FoundJob& job : jobs)
+    if (!jobs_.contains(job.name)) add_job(job);
 }
 
 void PermitManager::add_job(const FoundJob& job) {
@@ -233,6 +236,8 @@ void PermitManager::end_permit(JobState& state) {
   state.had_permit = true;
   state.stop_began = now_;
   state.expires_wall = peers_.clock->now();
+  // The kernel has its own clock, by which the permit may not have expired yet.
+  put_permit(state, {});
   // A stopped job must not keep its GPUs from a job that may use them.
   peers_.chips->end(state.id);
   peers_.note({.event = PermitEvent::ended,
@@ -261,19 +266,19 @@ void PermitManager::poll_request(JobState& state) {
   if (!is_new && need.chips > 0) request_permit(state, true);
 }
 
-/// A job that may take any GPUs must stay on those that it has opened. If its permit moved to
-/// another GPU, it would continue on a suspended one.
-GpuRequest PermitManager::pinned_request(const JobState& state) const {
-  GpuRequest out = state.request;
-  const bool could_move = peers_.chips->has_chosen(out, state.chips);
-  if (could_move && peers_.has_gpu_open && peers_.has_gpu_open(state.job)) out.gpus = state.chips;
-  return out;
+/// A job that has only shared device files open is taken to use the GPUs that it was given.
+std::vector<std::string> PermitManager::gpus_in_use(const JobState& state) const {
+  if (!state.request.accepts_any() || !peers_.has_gpu_open || !peers_.has_gpu_open(state.job))
+    return {};
+  const std::vector<std::string> open =
+      peers_.open_gpus ? peers_.open_gpus(state.job) : state.chips;
+  return open.empty() ? state.chips : open;
 }
 
 void PermitManager::request_permit(JobState& state, bool has_changed) {
   if (has_changed || !state.has_permit) release_predecessors(state);
-  Outcome<GpuGrant> grant =
-      peers_.chips->get({state.id, pinned_request(state), settings_.permit, has_changed});
+  Outcome<GpuGrant> grant = peers_.chips->get(
+      {state.id, state.request, settings_.permit, has_changed, gpus_in_use(state)});
   const Outcome<void> counted = grant ? count(state, grant->chips) : Outcome<void>();
   // The cluster quota does not stop a job that already has a permit.
   if (!counted && !state.has_permit) {

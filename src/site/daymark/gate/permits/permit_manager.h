@@ -48,6 +48,8 @@ struct PermitManagerPeers {
   std::function<std::vector<kernel::DeviceNumber>(const GpuRequest&,
                                                   const std::vector<std::string>& gpus)>
       excluded = {};
+  /// Optional. The GPUs whose own device files the job has open.
+  std::function<std::vector<std::string>(const FoundJob&)> open_gpus = {};
 };
 
 /// Failures are logged and retried. Not thread-safe.
@@ -115,7 +117,7 @@ class PermitManager {
 
   void tick_job(JobState& state);
   void poll_request(JobState& state);
-  [[nodiscard]] GpuRequest pinned_request(const JobState& state) const;
+  [[nodiscard]] std::vector<std::string> gpus_in_use(const JobState& state) const;
   void request_permit(JobState& state, bool has_changed);
   [[nodiscard]] Outcome<void> count(const JobState& state, const std::vector<std::string>& chips);
   void accept_grant(JobState& state, const GpuGrant& grant);

@@ -54,6 +54,7 @@ class PermitManagerTest : public ::testing::Test {
       notes.push_back(line);
     };
     out.has_gpu_open = [this](const FoundJob& /*job*/) { return has_gpu_open; };
+    out.open_gpus = [this](const FoundJob& /*job*/) { return open_gpus; };
     out.is_opened = [this] { return is_opened; };
     out.observes = observes;
     return out;
@@ -87,6 +88,7 @@ class PermitManagerTest : public ::testing::Test {
     return gate.lets_through(job.groups.front().id);
   }
 
+  std::vector<std::string> open_gpus;
   bool has_gpu_open = false;
   bool is_opened = false;
   bool observes = false;
@@ -103,6 +105,27 @@ class PermitManagerTest : public ::testing::Test {
   FoundJob second = job_named("slurm:2", 12);
   FoundJob third = job_named("slurm:3", 13);
 };
+
+TEST_F(PermitManagerTest, AServiceLeavesTheGpusThatASchedulerHasAssigned) {
+  license();
+  FoundJob service = job_named("service:train.service", 14);
+  service.chips = 1;
+  needs[first.name] = given({"gpu0"});
+  manager->update_jobs({service, first});
+  EXPECT_EQ(manager->records().at(0).chips, std::vector<std::string>{"gpu1"});
+}
+
+TEST_F(PermitManagerTest, AServiceGetsTheGpuThatItHasOpen) {
+  license();
+  has_gpu_open = true;
+  open_gpus = {"gpu1"};
+  manager->update_jobs({job_named("service:a.service", 14), job_named("service:b.service", 15)});
+  EXPECT_EQ(manager->records().at(0).chips, open_gpus);
+  EXPECT_EQ(manager->records().at(1).chips, open_gpus);
+  open_gpus = {"gpu0"};
+  live(minutes(31), minutes(1));
+  EXPECT_EQ(manager->records().at(0).chips, open_gpus);
+}
 
 TEST_F(PermitManagerTest, ChipsThatObserveLeaveTheGateOpen) {
   start();

@@ -69,8 +69,9 @@ std::vector<std::string> system_service_patterns(const PermitSettings& settings)
       "nvidia-imex.service", "nvidia-cdi-refresh.service", "nvidia-mig-manager.service",
       "nvidia-powerd.service", "nvidia-gridd.service", "gpuagent.service",
       "amd-metrics-exporter.service", "host_sys_init.service", "npu-exporter.service",
-      "gpu-operator/*", "nvidia-device-plugin/*", "nvidia-dra-driver-gpu/*",
-      "dra-driver-nvidia-gpu/*", "kube-amd-gpu/*", "mindx-dl/*", "npu-exporter/*",
+      "gpu-operator/*", "nvidia-gpu-operator/*", "nvidia-device-plugin/*",
+      "nvidia-dra-driver-gpu/*", "dra-driver-nvidia-gpu/*", "kube-amd-gpu/*", "mindx-dl/*",
+      "npu-exporter/*",
       // These probe GPUs in order to assign them. The jobs that they start have their own cgroups.
       "slurmd.service", "containerd.service", "docker.service", "crio.service", "k3s.service",
       "k3s-agent.service", "rke2-server.service", "rke2-agent.service", "kube-system/*"};

@@ -39,7 +39,7 @@ TEST(PermitSettings, TheVendorsServicesAreAllowedByDefault) {
   const std::vector<std::string> allowed = system_service_patterns({});
   for (const char* name :
        {"nvidia-imex.service", "gpuagent.service", "amd-metrics-exporter.service", "kube-amd-gpu/*",
-        "mindx-dl/*", "npu-exporter/*"})
+        "mindx-dl/*", "npu-exporter/*", "nvidia-gpu-operator/*"})
     EXPECT_EQ(std::ranges::count(allowed, name), 1) << name;
 }
 
