@@ -64,4 +64,5 @@ pod() { # NAMESPACE NAME FILTER : prints a pod that runs `workload keep`, after 
 }
 gpu_pod() { pod default "$1" ".containers[0] |= gpus($2)"; } # NAME COUNT
 privileged_pod() { pod calico-system "$1" '.containers[0].securityContext.privileged = true'; } # NAME
+operator_pod() { privileged_pod "$1" | jq '.metadata.namespace = "nvidia-gpu-operator"'; } # NAME : in its namespace on OpenShift
 init_gpu_pod() { pod default "$1" '.initContainers = [container("init"; "once") | gpus(1)]'; } # NAME

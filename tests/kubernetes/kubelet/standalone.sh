@@ -51,12 +51,15 @@ start_daymark() { # MOCK_LIBRARY_DIRECTORY
   echo '{"validity_s": 604800, "allowance_teraops": 100000000000, "cluster_max": 2}' >"$DAYMARK_HOME/terms.json"
   echo '{"drain": "1s"}' >"$DAYMARK_HOME/gate.json"
   echo 0 >"$work/clock"
-  LD_LIBRARY_PATH=$1 DAYMARK_FAKE_NVML=$work/mock/nvml check "Daymark starts" daymark --clock-file "$work/clock" up --detach --enforce || return
+  check "Daymark starts" start_service "$1" || return
   within 50 "the GPUs get licences" all_gpus '.queued' || return
   set_clock 73
   within 50 "the licences take effect" all_gpus '.state == "licensed"' || return
   within 50 "the kubelet has the GPUs" grep -q GPU- /var/lib/kubelet/device-plugins/kubelet_internal_checkpoint ||
     { tail -n 5 "$work"/{kubelet,plugin}.log; return 1; }
+}
+start_service() { # MOCK_LIBRARY_DIRECTORY
+  LD_LIBRARY_PATH=$1 DAYMARK_FAKE_NVML=$work/mock/nvml daymark --clock-file "$work/clock" up --detach --enforce
 }
 all_gpus() { daymark --clock-file "$work/clock" status --json | jq -e ".chips | length > 0 and all($1)"; } # FILTER
 set_clock() { echo $(($1 * 3600000)) >"$work/clock.new" && mv "$work/clock.new" "$work/clock"; }        # HOURS
