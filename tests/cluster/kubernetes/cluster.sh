@@ -13,8 +13,9 @@ mock=/var/lib/daymark/mock
 install_package() { # PROGRAM
   mkdir "$work"/usr{,-work} && mount -t overlay none -o "lowerdir=/usr,upperdir=$work/usr,workdir=$work/usr-work" /usr &&
     tests/kubernetes/stage_package.sh "$1" /usr || return
+  released_chart "$work/released" || return
   # The node has one slow processor.
-  sed -i 's/replicas: 2/replicas: 1/; s/args: \[\]/args: [--every=10s]/' /usr/share/daymark/kubernetes/chart/values.yaml
+  sed -i 's/replicas: 2/replicas: 1/; s/args: \[\]/args: [--every=10s]/' {/usr/share/daymark/kubernetes/chart,"$work/released"}/values.yaml
   mkdir -p "$work/bin"
   printf '%s\n' '#!/bin/sh' "DAYMARK_HOME=$work/fleet exec /usr/bin/daymark --clock-file $work/clock \"\$@\"" >"$work/bin/daymark"
   chmod +x "$work/bin/daymark"

@@ -9,6 +9,8 @@ cd "$1" || exit
 . tests/cluster/kubernetes/cluster.sh
 # shellcheck source=tests/kubernetes/kubelet/outcomes.sh
 . tests/kubernetes/kubelet/outcomes.sh
+# shellcheck source=tests/cluster/kubernetes/gpu_operator.sh
+. tests/cluster/kubernetes/gpu_operator.sh
 vm_needs
 needs kube-apiserver kube-scheduler kube-controller-manager kubelet kubectl helm etcd buildah busybox jq strip
 vm_image bookworm containerd containernetworking-plugins python3-grpcio
@@ -47,9 +49,9 @@ install_and_observe() {
     follow "Install the chart" && soon "the GPUs are enrolled" gpus_are '.state == "observing"' || return
   set_clock $((2 * 60)) # A GPU that asks too late for one batch of licences must wait for the next.
   soon "they get licences" gpus_are .queued || return
-  check "the node's pod is replaced" kubectl -n daymark delete pod -l app=daymark-node
+  check "the node service's pod is replaced" kubectl -n daymark delete pod -l app=daymark-node-service
   set_clock $((75 * 60))
-  check "and starts again" kubectl -n daymark rollout status daemonset/daymark-node
+  check "and starts again" kubectl -n daymark rollout status daemonset/daymark-node-service
   soon "the licences take effect" gpus_are '.state == "licensed"' && follow "Observe" || return
   check "the gate is open" gate_is open
   check "a pod over the limit is admitted" create gpu_pod large 3 && soon "it runs" printed . large &&
@@ -69,6 +71,41 @@ enforce() {
     follow "End an emergency opening" && soon "then it cannot" last_printed refused calico
 }
 
+upgrade_under_work() {
+  check "a pod that is no longer needed ends" kubectl delete pod loader
+  helm -n daymark get values daymark -o yaml >"$work/values.yaml"
+  check "the released chart takes over" helm -n daymark upgrade daymark "$work/released" -f "$work/values.yaml" &&
+    check "with its one pod" kubectl -n daymark rollout status daemonset/daymark-node --timeout 10m || return
+  check "the GPU Operator is installed" install_operator && follow "Use the GPU Operator" || return
+  check "the running pod is not disturbed by the upgrade" is_undisturbed pair
+  same "the new service waited for the old one instead of failing" 0 "$(pod_field daymark-node-service '.status.containerStatuses[0].restartCount')"
+}
+is_undisturbed() { keeps_running "$1" && never_printed 'refused|failed|signalled' "$1"; } # NAME
+pod_field() { kubectl -n daymark get pod -l "app=$1" -o "jsonpath={.items[0]$2}"; }       # APP PATH
+too_large() { gpu_pod large 3 | kubectl create --dry-run=server -f -; }
+service_waits() { kubectl -n daymark logs daemonset/daymark-node-service -c wait | grep "GPU Operator"; }
+unmetered_seconds() { on_node usage report --json | jq '.time.unmetered_seconds | floor'; }
+unmetered_exceeds() { [ "$(unmetered_seconds)" -ge "$1" ]; } # SECONDS
+
+upgrade_driver() {
+  local gate before
+  gate=$(pod_field daymark-node '.status.containerStatuses[0].containerID')
+  soon "the meter holds the driver" driver_holders || return
+  before=$(unmetered_seconds)
+  check "the Operator stops its clients" stop_clients || return
+  same "nothing holds the driver" "" "$(driver_holders)"
+  set_clock $((75 * 60 + 15))
+  check "the gate stays closed" gate_is closed
+  check "the privileged pod is still refused" last_printed refused calico
+  check "the webhook still rejects a large pod" refuses "requests 3 GPUs" too_large
+  check "the Operator restores its label" restore_label && soon "the service waits for the new driver" service_waits
+  same "and does not load it" "" "$(driver_holders)"
+  check "the Operator validates the driver" validate_driver && soon "the meter holds it again" driver_holders &&
+    soon "15 minutes of three GPUs are unmetered" unmetered_exceeds $((before + 3 * 15 * 60)) || return
+  check "the running pod was not disturbed" is_undisturbed pair
+  same "the gate was not restarted" "${gate:-none}" "$(pod_field daymark-node '.status.containerStatuses[0].containerID')"
+}
+
 suspend_gpu() { # SERIAL
   daymark order draft suspend --chip "$1" --for 12h --reason test --out "$work/order" &&
     daymark order sign "$work/order" --key "$work"/fleet/law/keys/regulator.key --key "$work"/fleet/law/keys/maker.key &&
@@ -79,9 +116,10 @@ suspend_gpu() { # SERIAL
 # first GPU's suspension takes effect.
 reboot_and_swap() {
   check "the first GPU gets a suspension" suspend_gpu 1650010 && soon "the node knows" gpu_is gpu0 '.announced != []' || return
-  check "the node is drained" kubectl delete pod loader pair
+  check "the node is drained" kubectl delete pod pair
   plug_in_gpus a:1 d:2 c:0
-  reboot_at $((146 * 60))
+  reboot_at $((146 * 60 + 15))
+  check "the Operator validates the driver after the reboot" validate_driver
   soon "the new GPU appears" gpu_is gpu3 .chip && soon "after a reboot the pods' new slice is guarded" gate_is closed &&
     soon "it replaces the old one" daymark chip replace 1650011 1650013 || return
   soon "and is enrolled" gpu_is gpu3 '.state == "observing"' || return
@@ -97,9 +135,9 @@ suspend_under_work() {
   for name in one two three; do
     if [ "$(gpu_file_of $name)" = /dev/nvidia1 ]; then suspended=$name; else others+=("$name"); fi
   done
-  set_clock $((147 * 60))
+  set_clock $((147 * 60 + 15))
   soon "the pod on the suspended GPU is asked to save its work" printed signalled "$suspended" || return
-  set_clock $((147 * 60 + 10))
+  set_clock $((147 * 60 + 25))
   soon "and is frozen after the drain time" stands_still "$suspended" storage || return
   for name in "${others[@]}" storage calico; do
     check "pod $name keeps running" keeps_running "$name"
@@ -120,11 +158,11 @@ uninstall() {
 
 set_up || { finish; exit; }
 coproc guide { python3 -B tests/cluster/kubernetes/guide.py docs/guides/kubernetes.md "$work/bin"; }
-if install_and_observe && enforce && reboot_and_swap && suspend_under_work && uninstall; then
+if install_and_observe && enforce && upgrade_under_work && upgrade_driver && reboot_and_swap && suspend_under_work && uninstall; then
   follow "" # which fails if a section was left out
 else
   kubectl get pods -A -o wide
-  for container in gate service; do kubectl -n daymark logs daemonset/daymark-node -c $container --tail 30; done
+  for name in daymark-node{,-service}; do kubectl -n daymark logs "daemonset/$name" --all-containers --tail 30; done
 fi
 vm_stop
 finish
