@@ -98,6 +98,10 @@ check "the epilog runs" env -i SLURM_JOB_ID=7 /etc/daymark/slurm/epilog
 check "and removes the record" test ! -e /run/daymark/jobs/slurm-7
 changes_nothing "installing again" 0 "Nothing to change." $install
 changes_nothing "--refresh" 0 "Nothing to change." $install --refresh
+echo earlier | tee -a /var/lib/daymark-slurm/{source,spank_gate.so} >/dev/null
+install -D packaging/setup /usr/libexec/daymark/setup
+check "an upgrade of the package" /usr/libexec/daymark/setup install
+check "installs its new plugin" cmp /usr/lib/daymark/spank_gate.so /var/lib/daymark-slurm/spank_gate.so
 check "--gres" $install --gres dcu,npu
 changes_nothing "the GRES are remembered" 0 "Nothing to change." $install
 check "the prolog runs for a GRES that does not count" env -i SLURM_JOB_ID=9 SLURM_JOB_GPUS=0 /etc/daymark/slurm/prolog
