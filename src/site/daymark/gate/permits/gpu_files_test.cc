@@ -1,6 +1,7 @@
 #include "daymark/gate/permits/gpu_files.h"
 
 #include <filesystem>
+#include <fstream>
 
 #include <gtest/gtest.h>
 
@@ -70,6 +71,16 @@ TEST_F(GpuFilesTest, AnAscendCardHasAFileForEachDie) {
   add_gpu("", {"/dev/davinci2", "/dev/davinci3"});
   add_gpu("", {"/dev/davinci0", "/dev/davinci1"});
   EXPECT_EQ(excluded({.gpus = {"gpu1"}}, {"gpu1"}), (Names{"/dev/davinci2", "/dev/davinci3"}));
+}
+
+TEST_F(GpuFilesTest, AnNvidiaGpuIsExcludedEvenIfItHasNoFileInDev) {
+  for (const std::string number : {"4", "5"}) {
+    add_gpu("0000:0" + number + ":00.0");
+    const std::string directory = sysfs.path() + "/driver/nvidia/gpus/" + gpus.back().pci;
+    std::filesystem::create_directories(directory);
+    std::ofstream(directory + "/information") << "Device Minor: \t " << number << "\n";
+  }
+  EXPECT_EQ(excluded({.gpus = {"gpu0"}}, {"gpu0"}), Names{"/dev/nvidia5"});
 }
 
 TEST_F(GpuFilesTest, APositionIsNotHeldAgainstAUuid) {
