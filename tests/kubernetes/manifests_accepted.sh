@@ -69,6 +69,11 @@ check "a driver that is not validated does" refuses "GPU Operator" wait_for_node
 check "a certificate" daymark gate webhook --self-signed "$work/tls" 127.0.0.1
 test_examples
 
+cat "$work"/tls/tls.{crt,key} >"$work/both.pem"
+check "a key is not published with the CA" refuses "no private key" \
+  release template $chart --set webhook.existingSecret=own --set-file "webhook.caBundle=$work/both.pem"
+check "the gate cannot select the Operator's label" refuses "stop the gate too" \
+  release template $chart --set gpuOperator.enabled=true --set-string 'nodeSelector.nvidia\.com/gpu\.deploy\.client=true'
 own_certificate=(--set webhook.existingSecret=own --set-file "webhook.caBundle=$work/tls/tls.crt")
 check "with an existing Secret, every rendering is the same" \
   cmp <(release template $chart "${own_certificate[@]}") <(release template $chart "${own_certificate[@]}")

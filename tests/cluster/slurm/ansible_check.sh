@@ -21,6 +21,7 @@ broken daymark_gpu_node=false daymark_prefix=$work/broken
 new daymark_package=$work/daymark.deb daymark_authority=login
 no_authority daymark_package=$work/daymark.deb
 no_package daymark_gpu_node=false
+misspelt daymark_gpu_node=ture daymark_prefix=$work/installed
 [slurm:vars]
 ansible_connection=local
 ansible_become=false
@@ -38,5 +39,6 @@ check "a new node would get the package, join the fleet and be connected to Slur
 check "a node that would join needs an authority" logged '^fatal: \[no_authority\].*Set daymark_authority'
 check "a machine without Daymark needs a package" logged '^fatal: \[no_package\].*Set daymark_package'
 check "a failure of the install command is reported" logged '^fatal: \[broken\].*Slurm was not found'
+check "a misspelt Boolean is refused" logged '^fatal: \[misspelt\].*must be true or false'
 # shellcheck disable=SC2119 # nothing was skipped
 finish

@@ -1,5 +1,11 @@
 {{- $webhook := .Values.webhook }}
 {{- $caBundle := $webhook.caBundle | default "" | b64enc }}
+{{- /* The schema does not check this, because its error would print the key. */}}
+{{- with $webhook.caBundle }}
+{{- if or (contains "PRIVATE KEY" .) (not (contains "-----BEGIN CERTIFICATE-----" .)) }}
+{{- fail "webhook.caBundle must contain certificates in PEM format, and no private key." }}
+{{- end }}
+{{- end }}
 {{- if $webhook.existingSecret }}
 {{- if eq $webhook.existingSecret "daymark-gate-tls" }}
 {{- fail "webhook.existingSecret must not be daymark-gate-tls. That is the chart's own Secret, which Helm would delete." }}

@@ -2,7 +2,11 @@
 {{- $nodes := deepCopy .Values.nodeSelector -}}
 {{- if $operator.enabled -}}
 {{- /* The Operator waits only for pods that have its label in their nodeSelector, so an affinity would not do. */ -}}
-{{- $_ := set $nodes ($operator.label | default "nvidia.com/gpu.deploy.client") "true" -}}
+{{- $label := $operator.label | default "nvidia.com/gpu.deploy.client" -}}
+{{- if hasKey $nodes $label -}}
+{{- fail (printf "Remove %s from nodeSelector, or the GPU Operator will stop the gate too." $label) -}}
+{{- end -}}
+{{- $_ := set $nodes $label "true" -}}
 {{- end -}}
 apiVersion: apps/v1
 kind: DaemonSet

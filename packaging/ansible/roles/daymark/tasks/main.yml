@@ -1,3 +1,13 @@
+# Ansible would take a misspelt Boolean for false, and would hide an error in daymark_environment as a secret.
+- name: Check the types of the variables
+  ansible.builtin.assert:
+    that:
+      - daymark_gpu_node | string | lower in ['true', 'false', 'yes', 'no', 'on', 'off', '1', '0']
+      - daymark_environment is mapping
+      - daymark_slurm_options is not string
+    fail_msg: daymark_gpu_node must be true or false, daymark_environment a dictionary, and daymark_slurm_options a list.
+    quiet: true
+
 - name: Install the packages
   ansible.builtin.import_tasks: package.yml
 
