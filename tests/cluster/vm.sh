@@ -20,8 +20,13 @@
 # The guest is called `node` and has the address $vm_guest. Its only neighbour is the test, at $vm_host, and it has no default route.
 # It sees $vm_share, a directory in $work, at the same path. Its console is logged in $work/vm/console. Images are cached in build/vm,
 # or in DAYMARK_VM_CACHE. The packages' services are enabled as Debian enables them.
+#
+# `vm_second COMMAND…` runs any of these functions for a second guest, `node2`, which has the next address on the same network. Its
+# image needs systemd 256 or later.
 vm_host=192.0.2.1
 vm_guest=192.0.2.2
+vm_name=vm # the current guest's network interface, and its directory in $work
+declare -A vm_processes
 vm_directory=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 
 vm_needs() {
@@ -38,24 +43,41 @@ vm_image() { # SUITE PACKAGE… : chooses the image that vm_start boots, and bui
   vm_root=$("$vm_directory/root_image.sh" "${DAYMARK_VM_CACHE:-$PWD/build/vm}" "$@") || exit
 }
 
+vm_second() { # COMMAND…
+  local vm_name=vm2 vm_guest=192.0.2.3
+  "$@"
+}
+
+vm_connect() {
+  if ! ip link show vm0 >/dev/null 2>&1; then
+    ip link add vm0 address 52:54:00:00:00:01 type bridge && ip address add $vm_host/24 dev vm0 && ip link set vm0 up || return
+  fi
+  ip tuntap add $vm_name mode tap && ip link set $vm_name master vm0 up
+}
+
 vm_start() { # [MEGABYTES [PROCESSORS]]
   if [ "$$" != 1 ] || [ -n "$(ip route show default)" ]; then
     echo "vm_start needs the test's own network namespace. Call isolate first." >&2
     exit 1
   fi
   vm_share=$work/share
-  mkdir -p "$work/vm" "$vm_share"
-  ip tuntap add vm0 mode tap && ip address add $vm_host/24 dev vm0 && ip link set vm0 up || exit
+  mkdir -p "$work/$vm_name" "$vm_share"
+  vm_connect || exit
   local kernel="root=/dev/vda rw console=ttyS0 quiet net.ifnames=0 mitigations=off cgroup_no_v1=all"
   kernel+=" norandmaps" # QEMU reuses translated code only if it is at the same address
   kernel+=" systemd.default_timeout_start_sec=600 systemd.default_device_timeout_sec=600"
+  if [ $vm_name != vm ]; then
+    # The credential becomes a .network file, whose name sorts before that of the image's.
+    kernel+=" systemd.hostname=node2 systemd.set_credential_binary=network.network.10-second:"
+    kernel+=$(printf '%s\n' '[Match]' Name=eth0 '[Network]' "Address=$vm_guest/24" LinkLocalAddressing=no | base64 -w 0)
+  fi
   # The default processor lacks instructions that current programs assume, and `max` is slow to emulate.
   qemu-system-x86_64 -accel "${DAYMARK_VM_ACCEL:-tcg}" -cpu Nehalem -m "${1:-2048}" -smp "${2:-1}" -nodefaults -display none \
-    -kernel "$vm_root/vmlinuz" -initrd "$vm_root/initrd.img" -append "$kernel" -serial "file:$work/vm/console" \
+    -kernel "$vm_root/vmlinuz" -initrd "$vm_root/initrd.img" -append "$kernel" -serial "file:$work/$vm_name/console" \
     -drive "file=$vm_root/root.img,format=raw,if=virtio,snapshot=on" -device virtio-rng-pci \
-    -netdev tap,id=net,ifname=vm0,script=no,downscript=no -device virtio-net-pci,netdev=net,romfile= \
-    -virtfs "local,path=$vm_share,mount_tag=share,security_model=none" </dev/null >"$work/vm/qemu" 2>&1 &
-  vm_process=$!
+    -netdev tap,id=net,ifname=$vm_name,script=no,downscript=no -device "virtio-net-pci,netdev=net,romfile=,mac=52:54:00:00:00:0${vm_guest##*.}" \
+    -virtfs "local,path=$vm_share,mount_tag=share,security_model=none" </dev/null >"$work/$vm_name/qemu" 2>&1 &
+  vm_processes[$vm_name]=$!
   vm_await_boot ""
   # The entry in fstab mounts the directory again after a reboot, before any service starts.
   vm_script <<SCRIPT || exit
@@ -74,8 +96,8 @@ vm_reboot() {
 
 vm_stop() {
   vm_ssh -O exit 2>/dev/null
-  kill "$vm_process" && wait "$vm_process"
-  ip link delete vm0
+  kill "${vm_processes[$vm_name]}" && wait "${vm_processes[$vm_name]}"
+  ip link delete $vm_name
 }
 
 vm() { vm_pipe "$@" </dev/null; }      # COMMAND… : runs it as root in the guest, and returns its status
@@ -111,15 +133,15 @@ vm_install() { # PROGRAM DESTINATION : copies a program or library of this machi
 vm_ssh() { # ARGUMENT…
   ssh -F /dev/null -i "$vm_root/key" -o BatchMode=yes -o IdentitiesOnly=yes -o IdentityAgent=none -o LogLevel=ERROR \
     -o "UserKnownHostsFile=$vm_root/known_hosts" -o ConnectTimeout=60 -o ServerAliveInterval=10 -o ServerAliveCountMax=12 \
-    -o ControlMaster=auto -o "ControlPath=$work/vm/ssh" -o ControlPersist=yes root@$vm_guest "$@"
+    -o HostKeyAlias=192.0.2.2 -o ControlMaster=auto -o "ControlPath=$work/$vm_name/ssh" -o ControlPersist=yes root@$vm_guest "$@"
 }
 
 vm_await_boot() { # PREVIOUS_BOOT_ID
   local deadline=$((SECONDS + 900)) boot
   until boot=$(vm cat /proc/sys/kernel/random/boot_id 2>/dev/null) && [ "$boot" != "$1" ]; do
-    if [ $SECONDS -ge $deadline ] || ! kill -0 "$vm_process" 2>/dev/null; then
+    if [ $SECONDS -ge $deadline ] || ! kill -0 "${vm_processes[$vm_name]}" 2>/dev/null; then
       echo "The virtual machine did not start." >&2
-      tail -n 40 "$work/vm/qemu" "$work/vm/console" >&2
+      tail -n 40 "$work/$vm_name"/{qemu,console} >&2
       exit 1
     fi
     vm_ssh -O exit 2>/dev/null
