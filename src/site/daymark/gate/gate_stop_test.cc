@@ -119,6 +119,20 @@ TEST_F(GateTest, RepeatedRefusalsNeitherSignalAgainNorExtendTheDrain) {
   EXPECT_EQ(workshop.read("signals"), "\n");
 }
 
+TEST_F(GateTest, ALauncherThatWouldForwardTheSignalDoesNotGetIt) {
+  license();
+  options.duration = hours(1);
+  options.drain = Millis{300};
+  on_note = [&](GateEvent event) {
+    if (event == GateEvent::started) silent = workshop.wait_for("ready");
+    if (event == GateEvent::paused) silent = false;
+    if (event == GateEvent::resumed) workshop.write("done", "");
+  };
+  const std::string launcher =
+      "printf mpirun.openmpi >/proc/$$/comm; trap 'exit 9' USR1; touch $D/ready; ";
+  EXPECT_EQ(run(launcher + without_handler).value(), 3);
+}
+
 TEST_F(GateTest, APermitDuringTheDrainCancelsTheStop) {
   license();
   options.duration = hours(1);

@@ -1,11 +1,25 @@
 #include "daymark/gate/job_freezer.h"
 
+#include <algorithm>
+#include <array>
 #include <csignal>
 #include <utility>
 
 #include "daymark/os/proc_fs.h"
 
 namespace daymark::gate {
+
+namespace {
+
+/// These forward SIGUSR1 to their tasks on all nodes, which ends those that have no handler.
+/// Distributions add a suffix to the name, as in mpirun.openmpi.
+bool is_task_launcher(std::string_view name) {
+  constexpr auto launchers = std::to_array<std::string_view>(
+      {"srun", "mpirun", "mpiexec", "orterun", "orted", "prterun", "prted", "hydra_pmi_proxy"});
+  return std::ranges::count(launchers, name.substr(0, name.find('.'))) != 0;
+}
+
+}  // namespace
 
 StopStage stage_after(Millis elapsed, const StopPolicy& policy) {
   if (elapsed < policy.drain) return StopStage::asked;
@@ -31,7 +45,8 @@ std::size_t request_checkpoint(std::span<const pid_t> processes) {
   const os::ProcFs proc;
   std::size_t signalled = 0;
   for (const pid_t pid : processes) {
-    if (proc.has_handler(pid, SIGUSR1) && ::kill(pid, SIGUSR1) == 0) ++signalled;
+    if (!proc.has_handler(pid, SIGUSR1) || is_task_launcher(proc.name(pid))) continue;
+    if (::kill(pid, SIGUSR1) == 0) ++signalled;
   }
   return signalled;
 }

@@ -9,7 +9,6 @@
 #include "daymark/gate/job_freezer.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/os/cgroup.h"
-#include "daymark/os/proc_fs.h"
 
 namespace daymark::permits {
 
@@ -60,12 +59,8 @@ std::vector<std::string> work_groups(const FoundJob& job) {
 
 std::size_t CgroupJobControl::ask_to_save(const FoundJob& job) {
   std::size_t signalled = 0;
-  for (const std::string& group : work_groups(job)) {
-    std::vector<int> processes = os::cgroup_processes(group);
-    // srun would forward the signal to its tasks on all nodes, and end those without a handler.
-    std::erase_if(processes, [](int process) { return os::ProcFs().name(process) == "srun"; });
-    signalled += gate::request_checkpoint(processes);
-  }
+  for (const std::string& group : work_groups(job))
+    signalled += gate::request_checkpoint(os::cgroup_processes(group));
   return signalled;
 }
 
