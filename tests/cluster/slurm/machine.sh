@@ -2,13 +2,16 @@
 # Runs in each virtual machine of node.sh, and makes it a Slurm node with three mock GPUs and 16 mock NPUs. `node` is the controller.
 #
 #   machine.sh set-up                configures and starts Slurm, and runs `devices` at every boot
-#   machine.sh plug SERIAL:MINOR…    describes the GPUs, in the order of their PCI addresses, from the next boot on
+#   machine.sh plug LETTER:MINOR…    describes the GPUs, in the order of their PCI addresses, from the next boot on
 #   machine.sh devices               creates the mock devices, with mock_gpus.sh installed as mock-gpus
 set -euo pipefail
 
 devices() {
   local npu
-  xargs mock-gpus </etc/plugged >/etc/gpus
+  WATTS=100 BUSY=0 xargs mock-gpus /run/mock </etc/plugged
+  cp /run/mock/nvml /etc/gpus
+  mount --bind /run/mock/driver /proc/driver
+  mknod -m 666 /dev/nvidiactl c 195 255
   for npu in {0..15}; do mknod -m 666 "/dev/davinci$npu" c 120 "$npu"; done
 }
 

@@ -15,14 +15,14 @@ in_service() ( # NODE SERVICE COMMAND…
 )
 
 daymark_on() { # NODE ARGUMENT…
-  in_service "$1" daymark env DAYMARK_HOME=/run/home "DAYMARK_HOST_NAME=$1" DAYMARK_FAKE_NVML=/run/gpus "LD_LIBRARY_PATH=$build/fakes" \
+  in_service "$1" daymark env DAYMARK_HOME=/run/home "DAYMARK_HOST_NAME=$1" DAYMARK_FAKE_NVML=/run/mock/nvml "LD_LIBRARY_PATH=$build/fakes" \
     daymark --clock-file "$work/clock" "${@:2}"
 }
 
 # start_slurm calls this with -N NODE.
 slurmd() { in_service "$2" slurmd env INVOCATION_ID=0 "LD_PRELOAD=$work/unified.so" SLURM_CGROUP_ROOT=0:: slurmd "$@"; }
 
-create_node() { # NODE CONSTRAIN_DEVICES SERIAL:MINOR…
+create_node() { # NODE CONSTRAIN_DEVICES LETTER:MINOR…
   mkdir -p "$(cgroups_of "$1")" "$work/$1" || return
   (echo $BASHPID >"$(cgroups_of "$1")/cgroup.procs" && exec unshare --mount --cgroup sleep infinity) &
   node_process[$1]=$!
@@ -37,7 +37,9 @@ mount -n -t bpf none /sys/fs/bpf
 mkdir /run/dev
 cp -a /dev/null /dev/zero /dev/random /dev/urandom /dev/fd /run/dev/
 mount -n --bind /run/dev /dev
-tests/cluster/slurm/mock_gpus.sh ${*:3} >/run/gpus
+WATTS=100 BUSY=0 tests/kubernetes/kubelet/mock_gpus.sh /run/mock ${*:3}
+mount -n --bind /run/mock/driver /proc/driver
+mknod -m 666 /dev/nvidiactl c 195 255
 END
 }
 
@@ -59,7 +61,7 @@ start_cluster() { # CLUSTER_MAX LINE… : the lines are added to slurm.conf. The
   echo 0 >"$work/clock"
   echo "{\"validity_s\": 604800, \"allowance_teraops\": 100000000000, \"cluster_max\": $1}" >"$work/fleet/terms.json"
   cc -shared -fPIC bench/slurm_unified_cgroup.c -o "$work/unified.so" &&
-    create_node east no 1650011:2 1650012:0 1650013:1 && create_node west yes 1650021:2 1650022:0 1650023:1 &&
+    create_node east no b:2 c:0 d:1 && create_node west yes 1:2 2:0 3:1 &&
     fleet up --detach --enforce --chips "simulated:$1" && start_daymark east && start_daymark west &&
     start_slurm "Prolog=$kit/prolog.sh" "Epilog=$kit/epilog.sh" "${@:2}" &&
     advance_clock 0s && fleet admit --all && advance_clock 0s

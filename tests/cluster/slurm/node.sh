@@ -68,12 +68,12 @@ make_package() {
     dpkg-deb -Znone --build "$work/files" "$work/daymark.deb"
 }
 
-prepare_guest() { # PROGRAM_DIR SERIAL:MINOR…
+prepare_guest() { # PROGRAM_DIR LETTER:MINOR…
   # A development build needs libraries that only Debian 12 has.
   vm_install "$1/daymark" /tmp/daymark
   vm_install "$build/fakes/libnvidia-ml.so.1" /usr/local/lib/libnvidia-ml.so.1
   vm_copy tests/cluster/slurm/machine.sh /usr/local/sbin/machine
-  vm_copy tests/cluster/slurm/mock_gpus.sh /usr/local/sbin/mock-gpus
+  vm_copy tests/kubernetes/kubelet/mock_gpus.sh /usr/local/sbin/mock-gpus
   vm machine plug "${@:2}"
   check "Slurm is set up" vm machine set-up
   vm_script <<END
@@ -88,8 +88,8 @@ prepare() { # PROGRAM_DIR
   on_both vm_start 3072
   echo 0 >"$clock"
   pass_hours 0
-  prepare_guest "$1" 1650011:1 1650012:2 1650013:0
-  vm_second prepare_guest "$1" 1650021:2 1650022:0 1650023:1
+  prepare_guest "$1" b:1 c:2 d:0
+  vm_second prepare_guest "$1" 1:2 2:0 3:1
   soon "the nodes are idle" nodes_are_idle
   echo '{"validity_s": 604800, "allowance_teraops": 100000000000, "cluster_max": 2}' >"$DAYMARK_HOME/terms.json"
   check "the fleet starts" fleet up --detach --enforce --listen "$vm_host:7100" --chips simulated:2
@@ -176,7 +176,7 @@ check_numbering() {
 # The GPU in the second slot is replaced, and the driver numbers the files differently. The installed plugin is also replaced by one
 # for another Slurm, as after an upgrade.
 swap_and_reboot() {
-  vm machine plug 1650011:2 1650014:0 1650013:1
+  vm machine plug b:2 e:0 d:1
   vm cp /usr/lib/daymark/spank_gate.so /var/lib/daymark-slurm/
   check "srun works with a plugin that it cannot load" as_user srun true
   vm_reboot
