@@ -10,6 +10,7 @@ function read_table(    line, field, files, size, at) {
   while ((getline line < table) > 0) {
     has_table = 1
     size = split(line, field, " ")
+    if (line ~ /^# prolog /) prolog = field[3]
     if (!(field[1] in counted)) continue
     if (field[1] == "gpu") has_gpus = 1
     if (field[1] != "gpu") capacity += field[2]
@@ -158,4 +159,5 @@ END {
   if (total > 0) printf "DAYMARK_CHIPS=%d\n", min(total, 2 ^ 30)
   if (!asked || is_answered) printf "DAYMARK_CHIPS_HERE=%d\n", min(gpus + others_here, 2 ^ 30)
   if (gpus > 0 && ("gpu", 0) in files_of) print "DAYMARK_NODE_GPUS=" node_gpus()
+  if (prolog != "") print "DAYMARK_PROLOG=" prolog
 }

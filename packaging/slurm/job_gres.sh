@@ -8,6 +8,7 @@
 #   DAYMARK_CHIPS       its number of GPUs on all nodes
 #   DAYMARK_CHIPS_HERE  its number of GPUs on this node; missing if it could not be counted
 #   DAYMARK_NODE_GPUS   the device files of all `gpu` GRES of this node, in the order of Slurm's indexes
+#   DAYMARK_PROLOG      `alloc` or `step`, as in node_gres.sh
 PATH=/usr/bin:/bin
 scripts=${0%/*}
 table=${DAYMARK_JOBS:-/run/daymark/jobs}/.gres-${SLURMD_NODENAME:-}

@@ -5,6 +5,7 @@
 #   # PID START_TIME DIRECTORY_OF_SCONTROL
 #   NAME COUNT [FILES [MIG_PROFILE]]
 #   # mixed                              if the GPUs are of several types
+#   # prolog alloc|step                  without PrologFlags=Contain: whether the prolog runs at a job's start or at its first step
 PATH=/usr/bin:/bin
 set -u
 
@@ -33,6 +34,16 @@ without_cgroups() {
   SLURM_CONF=$scratch/${SLURM_CONF##*/}
 }
 
+# If the controller does not answer, the local file is the best guess, although the setting may be in a file that it includes.
+describe_prolog() {
+  flags=$({ timeout -s KILL 3 "${program%/*/*}/bin/scontrol" show config || sed 's/#.*//' "$SLURM_CONF"; } | grep -iw PrologFlags)
+  case $(echo "$flags" | tr '[:upper:]' '[:lower:]') in
+    *contain* | *x11* | *runinjob*) ;;
+    *alloc*) echo '# prolog alloc' ;;
+    *) echo '# prolog step' ;;
+  esac
+}
+
 slurmd=$(find_slurmd)
 program=$(readlink "/proc/${slurmd:-none}/exe") || exit
 program=${program% (deleted)}
@@ -56,6 +67,7 @@ if timeout -s KILL 20 "$scratch/.bin/slurmd" -G -N "$SLURMD_NODENAME" ${dynamic:
     s/.*Gres Name=\([^ ]*\) .* Count=\([0-9]*\) .*File=\([^ ]*\) .*/\1 \2 \3/p; t
     s/.*Gres Name=\([^ ]*\) .* Count=\([1-9][0-9]*\) .*/\1 \2/p' "$scratch/.output"
   [ "$(grep -o 'Gres Name=gpu Type=[^ ]*' "$scratch/.output" | sort -u | wc -l)" -le 1 ] || echo '# mixed'
+  describe_prolog
 else
   logger -t daymark-prolog "slurmd -G failed, so the device files of jobs are unknown: $(tail -n 1 "$scratch/.output")"
   exit 1

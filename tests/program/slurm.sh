@@ -74,7 +74,8 @@ SLURM_JOB_GPUS=0,1
 DAYMARK_DEVICES=$slurm/gpu0,$slurm/gpu1
 DAYMARK_CHIPS=2
 DAYMARK_CHIPS_HERE=2
-DAYMARK_NODE_GPUS=$slurm/gpu0,$slurm/gpu1"
+DAYMARK_NODE_GPUS=$slurm/gpu0,$slurm/gpu1
+DAYMARK_PROLOG=alloc"
 check "which says whose it is and what it holds" is "$(note "$job")" "$wanted"
 echo 0 >"$work/clock"
 printf '%s\n' gpu "name NVIDIA H20" "uuid GPU-a" "watts 74" gpu "name NVIDIA H20" "uuid GPU-b" "watts 74" >"$work/gpus"

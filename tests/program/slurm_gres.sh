@@ -21,7 +21,7 @@ clear_slurm() { stop_slurm && rm -r "${slurm:?}"/*; }
 gets() { # NODE EXPECTED SRUN_OPTION… : the devices, the GPUs on all nodes, and those on this node
   # shellcheck disable=SC2016 # the job expands it
   same "$1, ${*:3}" "$2" "$(timeout 60 srun --quiet --nodelist "$1" "${@:3}" sh -c 'cat "$0/slurm-$SLURM_JOB_ID"' "$work/jobs" 2>&1 |
-    sed -n "s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p; /error/p" | head -n 3 | xargs)"
+    sed -n "/PROLOG/d; s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p; /error/p" | head -n 3 | xargs)"
 }
 
 cat >"$slurm/gres.conf" <<END
@@ -66,7 +66,7 @@ batch_gets() { # WHAT EXPECTED SBATCH_OPTION…
   local job
   job=$(sbatch --parsable --output /dev/null "${@:3}" --wrap true)
   until_true test -e "$work/jobs/slurm-$job"
-  same "$1" "$2" "$(sed -n "s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p" "$work/jobs/slurm-$job" | sed 's/davinci[45]/davinci4-5/' | xargs)"
+  same "$1" "$2" "$(sed -n "/PROLOG/d; s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p" "$work/jobs/slurm-$job" | sed 's/davinci[45]/davinci4-5/' | xargs)"
 }
 batch_gets "the last task of an array" "davinci4-5 1 1" --nodelist npu09 --gres=npu:a:1 --array=1-2
 batch_gets "the first part of a heterogeneous job" "davinci0,davinci1 2 2" --nodelist npu08 --gres=npu:b:2 : --nodelist npu09 --gres=npu:b:2

@@ -141,7 +141,7 @@ cp "$work/said" "$work/installed"
 same "keeps that script" 'function slurm_job_submit() end' "$(cat /etc/slurm/job_submit.lua)"
 check "and says what to add" grep "is your own" "$work/installed"
 check "a Slurm without cgroup v2 gets a warning" grep "does not use cgroup v2" "$work/installed"
-check "so does one that does not keep a job's cgroup between steps" grep "Set PrologFlags=Contain" "$work/installed"
+check "so does one that runs the prolog only at a job's first step" grep "Set PrologFlags=Contain" "$work/installed"
 echo PrologFlags=Alloc,contain >>$conf
 sed -i s/linuxproc/cgroup/ $conf
 check "--no-plugin" $install --no-plugin

@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Slurm jobs on two enforcing nodes: their size, their GPUs' numbers, a suspension and their hours.
-# Usage: slurm_two_nodes.sh SOURCE_DIR PROGRAM_DIR
+# Usage: slurm_two_nodes.sh SOURCE_DIR PROGRAM_DIR [default]
+# With `default`, Slurm has no PrologFlags, and only the suspension and the hours are checked.
 # shellcheck disable=SC2016,SC2317,SC2119 # jobs expand quoted variables, checks.sh calls functions by name, and `finish` needs no reason
 set -uo pipefail
 cd "$1" || exit
@@ -14,6 +15,8 @@ unified=$(findmnt -n -o TARGET -t cgroup2 | head -n 1)
 isolate "$@"
 . tests/cluster/slurm/namespace_nodes.sh
 export LC_ALL=C
+flags=PrologFlags=Contain
+[ "${3:-}" != default ] || flags=
 
 run() { timeout 60 srun --quiet "$@"; }
 now() { echo $((EPOCHSECONDS + $(<"$work/clock") / 1000)); }
@@ -27,7 +30,7 @@ submit_order() { # KIND OPTION… : for the first GPU of east
 
 # Afterwards, the licences allow three GPUs in a job, and a suspension begins in an hour.
 prepare() {
-  check "the cluster starts" start_cluster 3 PrologFlags=Contain || return
+  check "the cluster starts" start_cluster 3 "$flags" || return
   ! grep -q BPF_ "$work/east/gate.output" || skip "the kernel refuses the gate's program"
   advance_clock 2h
   check "a suspension is announced" submit_order suspend --for 48h || return
@@ -101,6 +104,7 @@ check_suspension() {
   began=$(now)
   pass_time 20m
   rm "$work/east/before"
+  known_on_west=$([ -z "$flags" ] && now || echo "$began")
   check "it works on east" works east || return
   check "and on west" works west
   advance_clock 45m
@@ -130,13 +134,15 @@ check_statement() {
     --out "$work/physics" --json >"$work/statement"
   same "the statement has the job's three GPUs" "east/gpu0 east/gpu1 west/gpu0" \
     "$(jq -r --arg job "slurm:$job" '.lines[] | select(.job == $job) | .gpu' "$work/statement" | sort | xargs)"
-  check "each has $((ended - began)) seconds" jq -e --argjson truth $((ended - began)) \
-    '[.lines[].gpu_seconds] | debug | length == 3 and all(. - $truth | fabs <= 20)' "$work/statement"
+  check "each has its seconds" jq -e --argjson truth "{\"east\": $((ended - began)), \"west\": $((ended - known_on_west))}" \
+    '[.lines[] | .gpu_seconds - $truth[.gpu[:4]]] | debug | length == 3 and all(fabs <= 20)' "$work/statement"
+  local warnings=$((known_on_west != began))
+  same "it says whether time is missing" $warnings "$(jq .summary "$work/statement" | grep -c PrologFlags)"
+  same "and so does the node's report" $warnings "$(daymark_on west usage report 2>&1 | grep -c PrologFlags)"
 }
 
 if prepare; then
-  check_size
-  check_numbering
+  [ -z "$flags" ] || { check_size; check_numbering; }
   check_suspension && check_statement
 fi
 finish

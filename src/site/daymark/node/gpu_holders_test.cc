@@ -128,6 +128,17 @@ TEST_F(GpuHoldersTest, AJobEndsWithItsCgroupEvenAcrossARestart) {
   }
 }
 
+TEST_F(GpuHoldersTest, AnUncontainedJobOutlastsItsStepsButNotItsBatchScript) {
+  const std::string cgroup = root + "/cgroup/system.slice/slurmstepd.scope/job_1";
+  for (const auto& [step, holder] : {std::pair{"/step_0", "biology"}, {"/step_batch", "free"}}) {
+    note(1, "biology", "SLURM_JOB_GPUS=0\nDAYMARK_PROLOG=alloc");
+    ASSERT_TRUE(make_folder(cgroup + step));
+    next_reading();
+    std::filesystem::remove_all(cgroup);
+    EXPECT_EQ(next_reading(), (Seconds{{holder, 70}})) << step;
+  }
+}
+
 TEST_F(GpuHoldersTest, ACgroupThatAUserCouldHaveMadeEndsNoJob) {
   const std::string delegated = root + "/cgroup/user.slice";
   ASSERT_TRUE(make_folder(delegated + "/slurm/job_1"));

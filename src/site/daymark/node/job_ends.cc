@@ -52,7 +52,12 @@ CgroupsByJob find_job_cgroups(const std::string& root) {
 std::string cgroup_of(const JobNote& note, const CgroupsByJob& cgroups) {
   auto found = cgroups.find(note.label.name);
   if (found == cgroups.end()) found = cgroups.find("slurm:" + note.sluid);
-  return found == cgroups.end() ? "" : found->second;
+  if (found == cgroups.end()) return "";
+  // The step of a batch script lasts as long as the job.
+  std::error_code failed;
+  const bool lasts = !note.has_cgroup_only_in_steps ||
+                     std::filesystem::exists(found->second + "/step_batch", failed);
+  return lasts ? found->second : "";
 }
 
 }  // namespace

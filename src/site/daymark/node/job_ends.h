@@ -1,7 +1,7 @@
 // Notices that a job has ended although its record is still there, as after a missed epilog.
 //
 // Slurm and the kubelet create a cgroup for each job and remove it when the job ends. A job whose
-// cgroup was never seen lasts as long as its record.
+// cgroup was never seen, or comes and goes with its steps, lasts as long as its record.
 #pragma once
 
 #include <map>

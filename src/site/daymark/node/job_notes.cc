@@ -76,6 +76,8 @@ std::optional<JobNote> read_note(const std::string& path) {
   std::istringstream devices(values["DAYMARK_DEVICES"]);
   for (std::string device; std::getline(devices, device, ',');)
     if (!device.empty()) out.devices.push_back(device);
+  out.has_cgroup_only_in_steps = values.contains("DAYMARK_PROLOG");
+  out.label.from_first_step = values["DAYMARK_PROLOG"] == "step";
   out.sluid = values["SLURM_JOB_SLUID"];
   std::istringstream instances(values["DAYMARK_MIG"]);
   for (std::string instance; std::getline(instances, instance, ',');) {

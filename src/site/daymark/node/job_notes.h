@@ -30,6 +30,8 @@ struct JobNote {
   std::vector<std::pair<std::string, std::string>> mig_instances = {};
   /// The time at which the file was written. It tells the runs of a requeued job apart.
   std::filesystem::file_time_type written = {};
+  /// Slurm removes the job's cgroup whenever it runs no step on this machine (DAYMARK_PROLOG).
+  bool has_cgroup_only_in_steps = false;
 };
 
 /// Parses a Slurm GPU list such as "0,2" or "0-3,7". Malformed items are skipped.

@@ -39,6 +39,7 @@ Result<JobLabel> parse_label(std::string_view line) {
     if (!json.contains(name)) continue;
     DAYMARK_TRY(*text, daymark::internal::text_member(json, name));
   }
+  out.from_first_step = json.contains("from_first_step");
   if (json.contains("seed")) {
     DAYMARK_TRY(const std::string seed, daymark::internal::text_member(json, "seed"));
     DAYMARK_TRY(out.seed, from_hex_fixed<16>(seed));
@@ -129,6 +130,7 @@ std::string print_job_label(const JobLabel& label) {
   if (label.seed) json["seed"] = to_hex(*label.seed);
   if (!label.pod_namespace.empty()) json["namespace"] = label.pod_namespace;
   if (!label.workload.empty()) json["workload"] = label.workload;
+  if (label.from_first_step) json["from_first_step"] = true;
   const std::string members =
       json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace).substr(1);
   return fmt::format("{}{}\",{}\n", label_line_start, to_hex(job_id(label).view()), members);

@@ -32,6 +32,8 @@ struct JobLabel {
   /// For a Kubernetes pod. The job ID does not cover them, and usage proofs leave them out.
   std::string pod_namespace = {};  // NOLINT(readability-redundant-member-init)
   std::string workload = {};       // NOLINT(readability-redundant-member-init)
+  /// The host learned of this Slurm job only at its first step there, so earlier time is missing.
+  bool from_first_step = false;
 };
 
 /// Derives the salt from a random `seed` and the label's user, account, partition and program.

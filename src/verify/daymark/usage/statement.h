@@ -90,7 +90,8 @@ struct Statement {
   std::vector<StatementRefusal> refusals;       ///< of the month that was asked for
   std::vector<StatementOpening> openings = {};  ///< of that month too
   /// The sum over all GPUs, if it is known for each of them.
-  std::optional<GpuTime> time = {};  // NOLINT(readability-redundant-member-init)
+  std::optional<GpuTime> time = {};      // NOLINT(readability-redundant-member-init)
+  bool lacks_time_before_steps = false;  ///< Some job has JobLabel::from_first_step.
 
   /// Whether every line is what the chips signed, and nothing is missing.
   [[nodiscard]] bool is_proven() const;

@@ -223,6 +223,7 @@ std::string to_json(const Statement& statement) {
                          {"total", sums_json(statement.total)},
                          {"time", time_json(statement.time)},
                          {"chips", items_json(statement.chips)},
+                         {"lacks_time_before_steps", statement.lacks_time_before_steps},
                          {"refused", items_json(statement.refusals)},
                          {"gate_openings", items_json(statement.openings)}};
   return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
@@ -238,6 +239,11 @@ std::string to_text(const Statement& statement) {
   }
   for (const ChipCoverage& chip : statement.chips)
     out += words_of(chip);
+  if (statement.lacks_time_before_steps) {
+    out +=
+        "Slurm ran without PrologFlags=Contain, so the time before a job's first step on this node "
+        "is missing from its hours.\n";
+  }
   return out + refusals_text(statement) + openings_text(statement);
 }
 

@@ -72,6 +72,8 @@ StatementLine& Tally::line_of(const std::string& chip, const JobId& job) {
   if (options_.by_month) line.month = month_.name;
   if (options_.by_chip) line.chip = chip;
   name_job(job, line);
+  if (const auto label = labels_.find(job); label != labels_.end() && label->second.from_first_step)
+    lacks_time_before_steps_ = true;
   const LineKey key = key_of(line);
   return lines_.try_emplace(key, std::move(line)).first->second;
 }
@@ -121,6 +123,7 @@ Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRe
 Result<Statement> Tally::finish() && {
   Statement out;
   out.options = options_;
+  out.lacks_time_before_steps = lacks_time_before_steps_;
   out.refusals = std::move(refusals_);
   out.openings = std::move(openings_);
   for (auto& [key, line] : lines_) {

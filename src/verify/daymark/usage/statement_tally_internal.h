@@ -52,6 +52,7 @@ class Tally {
   std::map<LineKey, StatementLine> lines_;
   std::vector<StatementRefusal> refusals_;
   std::vector<StatementOpening> openings_;
+  bool lacks_time_before_steps_ = false;
   Month month_;  ///< of the record added last
 };
 

@@ -16,20 +16,26 @@ constexpr std::string_view label_purpose = "daymark usage label v1";
 constexpr std::array label_texts{&Label::job,       &Label::user,    &Label::account,
                                  &Label::partition, &Label::program, &Label::pod_namespace,
                                  &Label::workload};
+constexpr std::size_t label_size = 1 + label_texts.size();
 
 void put_label(const Label& label, cbor::Writer& out) {
-  out.open_array(1 + label_texts.size());
+  out.open_array(label_size + (label.from_first_step ? 1 : 0));
   out.put_bytes(label.salt);
   for (const auto text : label_texts)
     out.put_text(label.*text);
+  if (label.from_first_step) out.put_bool(true);
 }
 
 Result<Label> read_label(cbor::Reader& in) {
   Label out;
-  DAYMARK_CHECK(in.enter_array_of(1 + label_texts.size()));
+  const bool has_flag = cbor::Reader(in).enter_array_of(label_size + 1).has_value();
+  DAYMARK_CHECK(in.enter_array_of(label_size + (has_flag ? 1 : 0)));
   DAYMARK_TRY(out.salt, in.read_array_of_bytes<sizeof out.salt>());
   for (const auto text : label_texts) {
     DAYMARK_TRY(out.*text, in.read_text(label_text_max));
+  }
+  if (has_flag) {
+    DAYMARK_TRY(out.from_first_step, in.read_bool());
   }
   return out;
 }
@@ -48,7 +54,8 @@ Label label_of(const JobId& job, const usage::JobLabels& labels) {
             known.partition,
             known.program,
             known.pod_namespace,
-            known.workload};
+            known.workload,
+            known.from_first_step};
   for (const auto text : label_texts)
     out.*text = sanitise(utf8_prefix(out.*text, label_text_max));
   // A usage proof can show a job's ID without its label, so the salt needs the label's own secret.

@@ -23,6 +23,7 @@ struct Label {
   std::string program = {};
   std::string pod_namespace = {};
   std::string workload = {};
+  bool from_first_step = false;  ///< As in usage::JobLabel.
 
   friend bool operator==(const Label&, const Label&) = default;
 };

@@ -105,7 +105,8 @@ struct Statement {
   std::uint64_t simulated_gpus = 0;
   std::uint64_t gpus_without_orders = 0;  ///< Only the authority says when they joined or left.
   std::uint64_t exported_gpus = 0;        ///< Some of their time is from a host's usage proof.
-  std::uint64_t unsigned_jobs = 0;  ///< The jobs in such proofs whose accounts are not signed.
+  std::uint64_t unsigned_jobs = 0;       ///< The jobs in such proofs whose accounts are not signed.
+  bool lacks_time_before_steps = false;  ///< Some job has Label::from_first_step.
   /// An account's statement has only allocated time, here and in `days` and `tables`.
   GpuTime time;
   Use use;

@@ -90,6 +90,7 @@ std::string to_json(const Statement& statement, Language language) {
   StatementJson out{
       {"summary", summary_of(statement, language)},
       {"complete", statement.is_complete()},
+      {"lacks_time_before_steps", statement.lacks_time_before_steps},
       {"period", scope_json(statement.scope)},
       {"account", or_null(statement.account.has_value(), statement.account.value_or(""))},
       {"fleet", fleet_json(statement)},

@@ -86,6 +86,7 @@ Outcome<void> StatementTally::add_jobs(std::span<const Use> by_job, std::span<co
   for (std::size_t i = 0; i < labels.size(); ++i) {
     const Use& use = by_job[i + 1];
     if (use.held == Millis{}) continue;
+    if (labels[i].from_first_step) out_.lacks_time_before_steps = true;
     if (prices_ != nullptr && !price_) {
       DAYMARK_TRY(price_, prices_->price_of(model_));
       out_.prices[model_] = *price_;

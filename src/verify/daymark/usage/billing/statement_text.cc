@@ -114,6 +114,7 @@ std::string summary_of(const Statement& statement, Language language) {
   } else if (fleet.unfinished != 0) {
     add(phrase::unfinished, fleet.unfinished);
   }
+  if (statement.lacks_time_before_steps) add(phrase::before_steps);
   return out;
 }
 
