@@ -43,11 +43,11 @@ CertificateStore store_of_pem(const std::string& pem) {
   return out;
 }
 
+/// OpenSSL reports every purpose for a missing extension. At least one of the two must be present.
 bool may_sign_code(X509* leaf) {
-  const std::uint32_t wanted = XKU_CODE_SIGN;
-  const bool code = (X509_get_extended_key_usage(leaf) & wanted) != 0 &&
-                    (X509_get_extension_flags(leaf) & EXFLAG_XKUSAGE) != 0;
-  return code && (X509_get_key_usage(leaf) & KU_DIGITAL_SIGNATURE) != 0;
+  return (X509_get_extension_flags(leaf) & (EXFLAG_KUSAGE | EXFLAG_XKUSAGE)) != 0 &&
+         (X509_get_extended_key_usage(leaf) & (XKU_CODE_SIGN | XKU_ANYEKU)) != 0 &&
+         (X509_get_key_usage(leaf) & KU_DIGITAL_SIGNATURE) != 0;
 }
 
 Result<Digest> key_hash_of(X509* certificate) {
@@ -186,8 +186,9 @@ Result<ModelSigner> certified_signer(const std::vector<std::vector<Byte>>& certi
                                      const SignerTrust& trust, std::span<const UnixMillis> times) {
   const ErrorQueueGuard guard;
   const X509Owner leaf = certificates.empty() ? nullptr : certificate_of_der(certificates.front());
-  if (!leaf || !may_sign_code(leaf.get())) return certificate_refused();
+  if (!leaf) return certificate_refused();
   DAYMARK_TRY(const Digest issuer_key, trusted_issuer(certificates, leaf.get(), trust, times));
+  if (!may_sign_code(leaf.get())) return fail(errc::model_certificate_purpose, field::certificate);
   unsigned char* der = nullptr;
   const int size = i2d_X509_PUBKEY(X509_get_X509_PUBKEY(leaf.get()), &der);
   const BytesOwner owner(der);
