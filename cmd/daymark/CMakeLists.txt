@@ -30,7 +30,7 @@ endif()
 if(DAYMARK_ALL_COMMANDS)
   target_link_libraries(daymark PRIVATE daymark_cli_optional ${DAYMARK_LIBRARIES})
 else()
-  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::authority_client daymark::authority_restore daymark::beacon daymark::bundle daymark::catalog daymark::entitlement daymark::evidence_ascend daymark::gate
+  target_link_libraries(daymark PRIVATE daymark_cli_omitted daymark::authority_client daymark::authority_restore daymark::beacon daymark::bundle daymark::catalog daymark::entitlement daymark::evidence_ascend daymark::evidence_cvm daymark::gate
     daymark::node daymark::node_health daymark::node_health_report daymark::report daymark::token daymark::witness)
 endif()
 install(TARGETS daymark COMPONENT program)

@@ -7,7 +7,10 @@
 #include "evidence/tpm.h"
 
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/ascend/parse_quote.h"
+#include "daymark/evidence/cvm/answer.h"
+#include "daymark/evidence/cvm/find_answer.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/explain.h"
 #include "daymark/evidence/tokens/ear.h"
@@ -29,6 +32,7 @@ struct EvidenceOptions {
   std::string as_of;
   std::vector<std::string> references;
   std::vector<std::string> answers;
+  std::vector<std::string> collateral;
   std::string ocsp_nonce;
   std::string policy;
   std::string key;
@@ -42,6 +46,7 @@ struct Asked {
   evidence::ReferenceSet references;
   evidence::StapledAnswers answers;
   evidence::EvidencePolicy policy;
+  evidence::cvm::Collateral collateral;
   std::optional<evidence::KeySet> keys;  ///< Set if the key must be chosen for each file.
   std::optional<evidence::AscendRoots> ascend_roots;
   evidence::Question question;
@@ -111,64 +116,44 @@ Outcome<void> read_question(const EvidenceOptions& options, evidence::Question& 
   return read_governor_options(options.governor, out.governor);
 }
 
-using Verdicts = std::vector<evidence::EvidenceVerdict>;
+using evidence::cvm::AnswerVerdict;
 
-/// Prints each verdict at once, so that memory use does not grow with the number of files. Only
-/// with --ear, which prints one document for all files, are verdicts kept until the end.
+/// With `streams`, it prints each item at once, so that memory use hardly grows with the number of
+/// files. The verdict on all of them then comes last.
 class VerdictPrinter {
  public:
-  VerdictPrinter(const EvidenceOptions& options, const Session& session, UnixMillis now)
-      : options_(options), session_(session), now_(now), streams_(options.files.size() > 1) {}
+  VerdictPrinter(const Session& session, const evidence::Question& question, bool streams)
+      : session_(session), streams_(streams) {
+    all_.as_of = question.as_of;
+    all_.has_challenge = question.challenge.has_value();
+  }
 
-  [[nodiscard]] bool started() const { return started_; }
+  [[nodiscard]] const AnswerVerdict& all() const { return all_; }
 
-  [[nodiscard]] bool all_genuine() const { return all_genuine_; }
-
-  void take(Verdicts verdicts) {
-    for (const evidence::EvidenceVerdict& one : verdicts)
-      all_genuine_ = all_genuine_ && one.verdict == evidence::Verdict::genuine;
-    if (options_.ear) {
-      std::ranges::move(verdicts, std::back_inserter(kept_));
-    } else if (streams_) {
-      for (const evidence::EvidenceVerdict& one : verdicts)
-        print_one(one);
-    } else {
-      session_.print_text(evidence::to_json(verdicts), text_of(verdicts));
+  void take(AnswerVerdict answer) {
+    if (streams_) {
+      for (const evidence::EvidenceVerdict& item : std::exchange(answer.items, {})) {
+        // The text of a quote is printed with its VM.
+        const bool is_quote = !answer.vms.empty() && answer.device_reports == 0;
+        session_.print_text(
+            (printed_++ == 0 ? "{\"items\": [" : ",") + evidence::to_json({&item, 1}),
+            is_quote ? "" : evidence::to_text(item, session_.language()));
+      }
     }
-    started_ = true;
+    all_.add(std::move(answer));
   }
 
   void finish() const {
-    if (options_.ear) {
-      const auto form = options_.ear_draft ? evidence::EarForm::draft : evidence::EarForm::veraison;
-      const std::string ear = evidence::to_ear(kept_, now_, form);
-      session_.print_text(ear, ear + "\n");
-    } else if (streams_ && session_.json()) {
-      session_.print_text("]}", "");
-    }
+    const std::string json = evidence::cvm::to_json(all_);
+    session_.print_text(streams_ ? "]," + json.substr(1) : json,
+                        evidence::cvm::to_text(all_, session_.language()));
   }
 
  private:
-  void print_one(const evidence::EvidenceVerdict& verdict) {
-    const std::string json = evidence::to_json({&verdict, 1});
-    session_.print_text((printed_++ == 0 ? "{\"items\": [" : ",") + json, text_of({verdict}));
-  }
-
-  [[nodiscard]] std::string text_of(const Verdicts& verdicts) const {
-    std::string out;
-    for (const auto& verdict : verdicts)
-      out += evidence::to_text(verdict, session_.language());
-    return out;
-  }
-
-  const EvidenceOptions& options_;
   const Session& session_;
-  UnixMillis now_;
   bool streams_;
-  bool started_ = false;
-  bool all_genuine_ = true;
   std::size_t printed_ = 0;
-  Verdicts kept_;
+  AnswerVerdict all_;
 };
 
 /// Converts --kind. The value "tpm" covers every kind of evidence that involves a TPM.
@@ -182,45 +167,112 @@ std::optional<evidence::EvidenceKind> kind_asked(const std::string& name, ByteVi
   return seen == activation || seen == host ? seen : tpm;
 }
 
-Outcome<Verdicts> judge(const evidence::Verifier& verifier, const std::string& file,
-                        const std::string& kind, Asked& asked) {
+Outcome<std::vector<Byte>> read_evidence(const std::string& file) {
   DAYMARK_TRY(auto written, read_file(file, evidence::evidence_file_max));
-  const auto content = evidence::unwrapped(std::move(written));
-  // An Ascend driver's binary buffer has no known header, so it needs --kind or --ascend-root.
-  const bool is_buffer = asked.ascend_roots && evidence::parse_ascend_quote(content) &&
-                         evidence::kind_of(content).value_or(evidence::EvidenceKind::nvidia) ==
-                             evidence::EvidenceKind::nvidia;
-  if (kind.empty() ? is_buffer || evidence::is_ascend_json(content) : kind == "ascend") {
-    DAYMARK_TRY(const auto verdict,
-                verify_ascend_file({file, content}, asked.question, asked.ascend_roots));
-    return Verdicts{verdict};
-  }
-  if (asked.keys) {
-    const Outcome<evidence::VerifyingKey> key = evidence::choose_key(*asked.keys, content);
-    if (!key) return refuse(key.error().error.code, file, key.error().detail);
-    asked.question.key = *key;
-  }
-  auto out = verifier.verify({file, content, kind_asked(kind, content)}, asked.question);
-  if (out || out.error().error.code != errc::challenge_report) return out;
-  return refuse(
-      errc::usage_wrong, "--nonce",
-      "--nonce must be 32 bytes (64 hexadecimal digits) for an NVIDIA attestation report.");
+  return evidence::unwrapped(std::move(written));
+}
+
+AnswerVerdict answer_with(evidence::EvidenceVerdict item) {
+  AnswerVerdict out;
+  out.add(std::move(item));
+  return out;
 }
 
 /// The verdict for a file that can't be evaluated while others can.
-Verdicts unjudged(const std::string& file, Error reason, UnixMillis as_of) {
+AnswerVerdict unjudged(const std::string& file, Error reason, UnixMillis as_of) {
   evidence::EvidenceVerdict out;
   out.file = file;
   out.reason = reason;
   out.genuine = {evidence::Finding::failed, reason};
   out.as_of = as_of;
-  return {out};
+  return answer_with(std::move(out));
 }
 
+/// Verifies the files of one command.
+struct FileVerifier {
+  /// Up to this many files can be the parts of one answer. More are verified one at a time.
+  static constexpr std::size_t parts_max = 16;
+
+  const EvidenceOptions& options;
+  const evidence::cvm::AnswerVerifier& verifier;
+  Asked& asked;
+
+  [[nodiscard]] Outcome<AnswerVerdict> verify_together(
+      std::span<const evidence::NamedContent> files) const {
+    auto out = verifier.verify(files, asked.question, asked.collateral);
+    if (out || out.error().error.code != errc::challenge_report) return out;
+    return refuse(
+        errc::usage_wrong, "--nonce",
+        "--nonce must be 32 bytes (64 hexadecimal digits) for an NVIDIA attestation report.");
+  }
+
+  [[nodiscard]] Outcome<AnswerVerdict> verify_alone(const std::string& file,
+                                                    const Outcome<std::vector<Byte>>& read) const {
+    if (!read) return std::unexpected(read.error());
+    const ByteView content = *read;
+    const std::string& kind = options.kind;
+    // An Ascend driver's binary buffer has no known header, so it needs --kind or --ascend-root.
+    const bool is_buffer = asked.ascend_roots && evidence::parse_ascend_quote(content) &&
+                           evidence::kind_of(content).value_or(evidence::EvidenceKind::nvidia) ==
+                               evidence::EvidenceKind::nvidia;
+    if (kind.empty() ? is_buffer || evidence::is_ascend_json(content) : kind == "ascend") {
+      DAYMARK_TRY(const auto verdict,
+                  verify_ascend_file({file, content}, asked.question, asked.ascend_roots));
+      return answer_with(verdict);
+    }
+    if (asked.keys) {
+      const Outcome<evidence::VerifyingKey> key = evidence::choose_key(*asked.keys, content);
+      if (!key) return refuse(key.error().error.code, file, key.error().detail);
+      asked.question.key = *key;
+    }
+    const evidence::NamedContent named{file, content, kind_asked(kind, content)};
+    return verify_together({&named, 1});
+  }
+
+  /// Returns no parts unless all files could be read and one of them has a quote.
+  [[nodiscard]] std::vector<evidence::NamedContent> parts_of_answer(
+      std::span<const Outcome<std::vector<Byte>>> contents) const {
+    std::vector<evidence::NamedContent> out;
+    bool has_quote = false;
+    for (const auto& content : contents) {
+      if (!content) return {};
+      const auto found = evidence::cvm::find_answer({}, *content);
+      has_quote = has_quote || (found && found->has_quote());
+      out.push_back({options.files[out.size()], *content, kind_asked(options.kind, *content)});
+    }
+    if (!has_quote) out.clear();
+    return out;
+  }
+
+  [[nodiscard]] Outcome<VerdictPrinter> verify_all(const Session& session) const {
+    const std::vector<std::string>& files = options.files;
+    std::vector<Outcome<std::vector<Byte>>> contents;
+    if (files.size() > 1 && files.size() <= parts_max)
+      std::ranges::transform(files, std::back_inserter(contents), read_evidence);
+    const std::vector<evidence::NamedContent> parts = parts_of_answer(contents);
+    VerdictPrinter printer(session, asked.question,
+                           parts.empty() && files.size() > 1 && !options.ear);
+    if (!parts.empty()) {
+      DAYMARK_TRY(AnswerVerdict answer, verify_together(parts));
+      printer.take(std::move(answer));
+      return printer;
+    }
+    for (std::size_t i = 0; i < files.size(); ++i) {
+      auto answer = verify_alone(
+          files[i], contents.empty() ? read_evidence(files[i]) : std::move(contents[i]));
+      // Usage errors show up at the first file. A later error must not cut off the output.
+      if (!answer && i == 0) return std::unexpected(answer.error());
+      printer.take(answer ? *std::move(answer)
+                          : unjudged(files[i], answer.error().error, asked.question.as_of));
+    }
+    return printer;
+  }
+};
+
 Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& session) {
-  DAYMARK_TRY(const auto verifier, evidence::Verifier::create());
+  DAYMARK_TRY(const auto verifier, evidence::cvm::AnswerVerifier::create());
   Asked asked;
-  DAYMARK_CHECK(read_references(options, verifier.references(), asked));
+  DAYMARK_CHECK(read_references(options, verifier.others().references(), asked));
   DAYMARK_CHECK(read_answers(options, asked));
   DAYMARK_CHECK(read_policy(options, asked));
   DAYMARK_CHECK(read_keys(options.key, asked));
@@ -228,22 +280,23 @@ Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& ses
   const UnixMillis now = session.clock()->now();
   asked.question.as_of = now;
   DAYMARK_CHECK(read_question(options, asked.question));
-  VerdictPrinter printer(options, session, now);
-  for (const std::string& file : options.files) {
-    auto verdicts = judge(verifier, file, options.kind, asked);
-    // Usage errors show up at the first file. A later error must not cut off the output.
-    const bool alone = options.files.size() == 1 || !printer.started();
-    if (!verdicts && alone) return std::unexpected(verdicts.error());
-    printer.take(verdicts ? *std::move(verdicts)
-                          : unjudged(file, verdicts.error().error, asked.question.as_of));
+  DAYMARK_TRY(asked.collateral, evidence::cvm::read_collateral(options.collateral));
+  for (const std::string& file : asked.collateral.skipped_files)
+    session.log("Skipped " + sanitise(file) + ", because it cannot be read as collateral.");
+  const FileVerifier files{options, verifier, asked};
+  DAYMARK_TRY(const VerdictPrinter printer, files.verify_all(session));
+  if (options.ear) {
+    const auto form = options.ear_draft ? evidence::EarForm::draft : evidence::EarForm::veraison;
+    const std::string ear = evidence::to_ear(evidence::cvm::parts_of(printer.all()), now, form);
+    session.print_text(ear, ear + "\n");
+  } else {
+    printer.finish();
   }
-  printer.finish();
-  return exit_of(printer.all_genuine());
+  return exit_of(printer.all().verdict == evidence::Verdict::genuine);
 }
 
 Outcome<Exit> explain(const std::string& file, const Session& session) {
-  DAYMARK_TRY(auto written, read_file(file, evidence::evidence_file_max));
-  const auto content = evidence::unwrapped(std::move(written));
+  DAYMARK_TRY(const auto content, read_evidence(file));
   DAYMARK_TRY(const evidence::Explanation words, about(evidence::explain_any(content), file));
   session.print_text(evidence::explanation_json(words), evidence::explanation_text(words));
   return Exit::success;
@@ -254,18 +307,21 @@ void add_verify(CLI::App& family, Session& session) {
   CLI::App* command =
       family.add_subcommand("verify", "Verify attestation reports and reference values offline");
   command
-      ->add_option(
-          "file", options->files,
-          "Files to verify: an NVIDIA report (raw, hexadecimal, JSON or Redfish), reference "
-          "values (XML), an Ascend quote, a TPM statement, a host description (JSON), an "
-          "attestation token (COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a "
-          "governor's attestation (EAT, with or without its submodules)")
+      ->add_option("file", options->files,
+                   "Files to verify: a GPU cloud's answer (JSON), a TDX quote, an SEV-SNP report, "
+                   "an NVIDIA report (raw, hexadecimal, JSON or Redfish), reference "
+                   "values (XML), an Ascend quote, a TPM statement, a host description (JSON), an "
+                   "attestation token (COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a "
+                   "governor's attestation (EAT, with or without its submodules)")
       ->required();
   command
       ->add_option("--kind", options->kind,
                    "Kind of evidence: nvidia, ascend, tpm, host, token or governor (default: "
                    "detected from the file)")
       ->check(CLI::IsMember({"nvidia", "ascend", "tpm", "host", "token", "governor"}));
+  command->add_option("--collateral", options->collateral,
+                      "File or directory with collateral from Intel, AMD or NVIDIA, as `evidence "
+                      "fetch` writes it; repeatable");
   command->add_option("--chain", options->chain, "Certificate chain (PEM, leaf first)");
   command->add_option("--ascend-root", options->ascend_root,
                       "Root and intermediate certificates to trust for Ascend quotes (PEM or DER)");

@@ -10,7 +10,8 @@ void add_tpm_options(CLI::App& command, evidence::TpmFiles& files) {
       "Signature file for a raw TPM statement or a host description");
   add("--ak", files.key, "The attestation key that you trust (TPM public area, DER or PEM)");
   add("--pcrs", files.pcrs, "PCR values (a tpm2_quote file, tpm2_pcrread output, or JSON)");
-  add("--event-log", files.event_log, "Boot event log (crypto-agile format)");
+  add("--event-log", files.event_log,
+      "Boot event log (crypto-agile format), or a TDX guest's CCEL or dstack log");
   add("--ek", files.endorsement, "Endorsement certificate (DER or PEM)");
   add("--authorities", files.authorities,
       "CA certificates that you trust to issue endorsement certificates (PEM)");

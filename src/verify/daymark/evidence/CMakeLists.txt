@@ -1,6 +1,6 @@
 daymark_library(evidence
   SOURCES
-    basis.cc device_history.cc basis_text.cc evidence_file.cc evidence_json.cc evidence_text.cc explain.cc host_identity.cc input_files.cc policy.cc
+    basis.cc device_history.cc basis_text.cc evidence_file.cc evidence_json.cc evidence_text.cc explain.cc host_identity.cc input_files.cc json_tree.cc policy.cc
     question.cc verdict.cc verify.cc
     governor/governor_eat.cc governor/governor_explain.cc governor/governor_submodules.cc governor/governor_verdict.cc
     models/certificate_log.cc models/log_body.cc models/log_entry.cc models/model_bundle.cc

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/json_internal.h"
 #include "daymark/evidence/errors.h"
+#include "daymark/evidence/evidence_json.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/nvidia/appraisal_internal.h"
 
@@ -38,13 +38,6 @@ Result<std::vector<EvidenceItem>> one_report(std::vector<Byte> report) {
   std::vector<EvidenceItem> out;
   out.emplace_back(std::move(evidence));
   return out;
-}
-
-/// Returns the PEM text in a Redfish Certificate resource, and any other chain unchanged.
-std::string unwrap_redfish_chain(const std::string& chain) {
-  const auto resource = daymark::internal::parse_json(plain_text(bytes_of(chain)));
-  if (!resource || !resource->is_object()) return chain;
-  return daymark::internal::text_member(*resource, "CertificateString").value_or(chain);
 }
 
 EvidenceVerdict refusal(Error reason, UnixMillis as_of) {

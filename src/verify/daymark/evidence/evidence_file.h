@@ -20,15 +20,13 @@ inline constexpr std::size_t evidence_items_max = 1024;
 /// One device's evidence, or why this item is none.
 using EvidenceItem = Result<NvidiaEvidence>;
 
-/// Every object with a report under "evidence" is a device: {"evidence", "certificate", "nonce",
-/// "arch"}, of which only the report is needed, and "nonce" and "arch" may stand around it. So are
-/// read: an array of such objects; nvattest's {"evidences": […]}; the request to NVIDIA's service,
-/// {"evidence_list": […]}; a CMW collection (draft-ietf-rats-msg-wrap), whose values are [media
-/// type, base64]. Base64 may be that of URLs, without padding, or in lines; nonces are hexadecimal,
-/// in a CMW base64. Redfish's "SignedMeasurements" is another name for "evidence". Other members
-/// are ignored; repeated ones are refused. A bad value spoils its item, a bad structure the whole.
-/// Errors: errc::evidence_json, errc::evidence_items, errc::evidence_form for an object without a
-/// device.
+/// Finds the devices' reports at any depth, even in JSON inside a string. A report is recognised by
+/// its content, or by the name "evidence" or "SignedMeasurements". Its chain is beside it, and
+/// "nonce" and "arch" are beside it or in an object around it. Values are in hexadecimal, any form
+/// of base64, or [media type, base64] (draft-ietf-rats-msg-wrap). An object without a report in
+/// "evidences", "evidence_list" or the outermost array is a bad item, as is one with a bad value.
+/// Errors: errc::evidence_json, errc::evidence_json_limit, errc::evidence_items,
+/// errc::evidence_form for an object without a device.
 [[nodiscard]] Result<std::vector<EvidenceItem>> parse_evidence_json(std::string_view text);
 
 /// Any of the forms, told apart by the first character. Text may begin with a byte-order mark or be

@@ -1,244 +1,144 @@
-// Reads JSON event by event: nothing is stored but the known values and the names of open objects.
+#include "daymark/evidence/evidence_json.h"
+
 #include <algorithm>
-#include <array>
-#include <set>
 
-#include <nlohmann/json.hpp>
-
-#include "daymark/base/table_reader.h"
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/evidence/evidence_file.h"
 #include "daymark/evidence/evidence_text_internal.h"
+#include "daymark/evidence/nvidia/spdm_report.h"
 
 namespace daymark::evidence {
 
 namespace {
 
-using nlohmann::json;
-
-enum KnownKey : std::size_t { key_arch, key_nonce, key_evidence, key_certificate, key_other };
-
-constexpr std::array<std::string_view, key_other> known_keys{"arch", "nonce", "evidence",
-                                                             "certificate"};
-/// Lists of devices: what nvattest prints, and what NVIDIA's service is asked with.
-constexpr std::array<std::string_view, 2> device_lists{"evidences", "evidence_list"};
-constexpr std::size_t keys_max = evidence_items_max + 16;
-constexpr std::size_t containers_max = 8;
-
-KnownKey known_key(std::string_view name) {
-  if (name == "SignedMeasurements") return key_evidence;  // Redfish's name for the report.
-  return static_cast<KnownKey>(std::ranges::find(known_keys, name) - known_keys.begin());
-}
-
-/// A value as text; as [media type, base64] in a conceptual message wrapper
-/// (draft-ietf-rats-msg-wrap).
-struct EncodedValue {
-  std::string text;
-  bool given = false;
-  bool wrapped = false;
+/// The values that apply to a report: those beside it, or else those of the objects around it.
+struct ReportContext {
+  const JsonValue* architecture = nullptr;
+  const JsonValue* nonce = nullptr;
+  const JsonValue* chain = nullptr;
+  const JsonValue* list = nullptr;
+  bool is_nonce_inherited = true;
 };
 
-using EncodedDevice = std::array<EncodedValue, key_other>;
-
-Result<SpdmNonce> nonce_of(const EncodedValue& value) {
-  if (!value.wrapped) return from_hex_fixed<sizeof(SpdmNonce)>(value.text);
-  DAYMARK_TRY(const auto bytes, from_any_base64(value.text));
-  if (bytes.size() != sizeof(SpdmNonce)) return fail(errc::evidence_json);
-  return array_of<sizeof(SpdmNonce)>(bytes);
+/// A damaged report is still recognised by its member's name, or by the request at its start.
+bool holds_report(const JsonValue& value) {
+  constexpr std::size_t size_min = 128;
+  constexpr Byte get_measurements = 0xE0;
+  const bool is_named = value.key == "evidence" || value.key == "SignedMeasurements";
+  const auto bytes = value.bytes();
+  if (is_named) return bytes || value.kind == JsonValue::Kind::string;
+  if (!bytes || bytes->size() < size_min || bytes->front() < 0x10 || bytes->front() > 0x12)
+    return false;
+  return ((*bytes)[1] == get_measurements && (*bytes)[2] == 1) || parse_report(*bytes);
 }
 
-Result<std::string> chain_of(const EncodedValue& value) {
-  if (value.text.starts_with("-----BEGIN")) return value.text;
-  DAYMARK_TRY(const auto bytes, from_any_base64(value.text));
-  if (bytes.empty()) return fail(errc::evidence_json);
-  return std::string(text_of(bytes));
+const JsonValue* chain_member(const JsonValue& object) {
+  if (const JsonValue* const named = object.find("certificate")) return named;
+  const auto found = std::ranges::find_if(object.children, [](const JsonValue& member) {
+    const auto bytes = member.bytes();
+    return bytes && text_of(*bytes).contains("-----BEGIN CERTIFICATE");
+  });
+  return found == object.children.end() ? nullptr : &*found;
 }
 
-EvidenceItem decode(const EncodedDevice& device, std::uint32_t number) {
-  const auto refused = [&](FieldId which) { return fail(errc::evidence_json, which, number); };
-  const EncodedValue& report = device[key_evidence];
-  if (!report.given) return refused(field::evidence_item);
+std::optional<SpdmNonce> spdm_nonce_in(const JsonValue& value) {
+  constexpr std::size_t text_max = 256;
+  const auto bytes =
+      value.text.size() + value.children.size() <= text_max ? value.bytes() : std::nullopt;
+  if (!bytes || bytes->size() != sizeof(SpdmNonce)) return std::nullopt;
+  return array_of<sizeof(SpdmNonce)>(*bytes);
+}
+
+EvidenceItem decode_report(const JsonValue& report, const ReportContext& context,
+                           std::uint32_t number) {
+  constexpr std::size_t name_max = 256;
+  const auto bad = [&](FieldId which) { return fail(errc::evidence_json, which, number); };
   NvidiaEvidence out;
-  out.stated_architecture = std::string(daymark::trimmed(device[key_arch].text));
-  if (device[key_nonce].given) {
-    const auto nonce = nonce_of(device[key_nonce]);
-    if (!nonce) return refused(field::stated_nonce);
-    out.stated_nonce = *nonce;
-  }
-  auto bytes = from_any_base64(report.text);
-  if (!bytes || bytes->empty()) return refused(field::report);
-  out.report = *std::move(bytes);
-  if (!device[key_certificate].given) return out;
-  auto chain = chain_of(device[key_certificate]);
-  if (!chain) return refused(field::certificate);
-  out.chain = *std::move(chain);
+  if (context.architecture != nullptr)
+    out.stated_architecture = trim(utf8_prefix(context.architecture->text, name_max));
+  if (context.nonce != nullptr) out.stated_nonce = spdm_nonce_in(*context.nonce);
+  out.is_nonce_inherited = context.is_nonce_inherited;
+  if (!out.stated_nonce && !out.is_nonce_inherited) return bad(field::stated_nonce);
+  out.report = report.bytes().value_or(out.report);
+  if (out.report.empty()) return bad(field::report);
+  if (context.chain == nullptr) return out;
+  const auto chain = context.chain->bytes();
+  if (!chain || chain->empty()) return bad(field::certificate);
+  out.chain = text_of(*chain);
   return out;
 }
 
-/// An object or array that is still open.
-struct Container {
-  bool is_array = false;
-  /// An array whose objects are devices, whatever they hold.
-  bool lists_devices = false;
-  /// An array where a device should stand: the answer of NVIDIA's service begins so.
-  bool is_misplaced = false;
-  /// Devices that were complete before it began.
-  std::size_t first_device = 0;
-  std::string key;
-  std::set<std::string, std::less<>> seen;
-  EncodedDevice device;
-  /// Strings of an array that is the value of a known key.
-  std::vector<std::string> strings;
-};
-
-/// Takes every object with a report for a device, at any depth; what such an object lacks it has
-/// from those around it. Each handler says whether to go on.
-class Handler final : public json::json_sax_t {
- public:
-  [[nodiscard]] Result<std::vector<EvidenceItem>> result(bool parsed) {
-    if (too_many_) return fail(errc::evidence_items);
-    if (is_answer_) return fail(errc::evidence_service_answer);
-    if (!parsed) {
-      return fail(errc::evidence_json, field::evidence_item,
-                  static_cast<std::uint32_t>(items_.size()));
+/// Stops as soon as `out` is over the limit.
+void collect_reports(const JsonValue& value, const ReportContext& around,
+                     std::vector<FoundReport>& out) {
+  ReportContext inner = around;
+  inner.list = &value;
+  if (const JsonValue* const architecture = value.find("arch")) inner.architecture = architecture;
+  if (spdm_nonce_in(value["nonce"])) inner.nonce = value.find("nonce");
+  const bool lists_devices =
+      value.kind == JsonValue::Kind::array &&
+      (around.list == nullptr || value.key == "evidences" || value.key == "evidence_list");
+  bool is_first_report = true;
+  for (const JsonValue& child : value.children) {
+    const auto number = static_cast<std::uint32_t>(out.size());
+    if (number > evidence_items_max) return;
+    if (!holds_report(child)) {
+      collect_reports(child, inner, out);
+      if (lists_devices && out.size() == number && child.kind == JsonValue::Kind::object)
+        out.push_back(
+            {fail(errc::evidence_json, field::evidence_item, number), &child, &value, {}});
+      continue;
     }
-    if (!items_.empty()) return std::move(items_);
-    return fail(root_is_array_ ? errc::evidence_items : errc::evidence_form);
-  }
-
-  bool null() override { return plain(); }
-
-  bool boolean(bool /*value*/) override { return plain(); }
-
-  bool number_integer(number_integer_t /*value*/) override { return plain(); }
-
-  bool number_unsigned(number_unsigned_t /*value*/) override { return plain(); }
-
-  bool number_float(number_float_t /*value*/, const string_t& /*text*/) override { return plain(); }
-
-  bool binary(binary_t& /*value*/) override { return false; }
-
-  bool string(string_t& value) override {
-    if (open_.empty()) return false;
-    Container& inside = open_.back();
-    is_answer_ = inside.is_misplaced && value == "JWT";
-    if (is_answer_) return false;
-    if (inside.is_array) {
-      if (is_wrapper()) inside.strings.push_back(std::move(value));
-      return !inside.lists_devices && inside.strings.size() <= 2;
+    ReportContext own = inner;
+    // A chain belongs to one device.
+    if (std::exchange(is_first_report, false)) {
+      own.chain = chain_member(value);
+      own.is_nonce_inherited = value["nonce"].kind == JsonValue::Kind::other;
     }
-    const KnownKey key = known_key(inside.key);
-    if (key != key_other) inside.device.at(key) = {std::move(value), true, false};
-    return true;
+    if (!own.is_nonce_inherited) own.nonce = value.find("nonce");
+    out.push_back({decode_report(child, own, number),
+                   &child,
+                   around.list,
+                   {&child, own.chain, own.nonce, own.architecture}});
   }
+}
 
-  bool start_object(std::size_t /*count*/) override {
-    if (is_known_value()) return false;
-    return open({});
-  }
-
-  bool key(string_t& name) override {
-    Container& inside = open_.back();
-    if (inside.seen.size() == keys_max || !inside.seen.insert(name).second) return false;
-    if (known_key(name) == key_evidence && inside.device[key_evidence].given) return false;
-    inside.key = std::move(name);
-    return true;
-  }
-
-  bool end_object() override {
-    const Container done = std::move(open_.back());
-    open_.pop_back();
-    lend(done);
-    const bool listed = !open_.empty() && open_.back().lists_devices;
-    if (!listed && !done.device[key_evidence].given) return true;
-    too_many_ = items_.size() == evidence_items_max;
-    if (!too_many_)
-      items_.push_back(decode(done.device, static_cast<std::uint32_t>(items_.size())));
-    return !too_many_;
-  }
-
-  bool start_array(std::size_t /*count*/) override {
-    Container list;
-    list.is_array = true;
-    if (open_.empty()) {
-      root_is_array_ = true;
-      list.lists_devices = true;
-    } else if (open_.back().lists_devices) {
-      list.is_misplaced = true;
-    } else if (!open_.back().is_array) {
-      list.lists_devices = std::ranges::find(device_lists, open_.back().key) != device_lists.end();
-    }
-    return open(std::move(list));
-  }
-
-  bool end_array() override {
-    Container done = std::move(open_.back());
-    open_.pop_back();
-    if (done.is_misplaced) return false;
-    if (!is_known_value()) return true;
-    if (done.strings.size() != 2) return false;
-    Container& inside = open_.back();
-    inside.device.at(known_key(inside.key)) = {std::move(done.strings[1]), true, true};
-    return true;
-  }
-
-  bool parse_error(std::size_t /*at*/, const std::string& /*token*/,
-                   const json::exception& /*error*/) override {
-    return false;
-  }
-
- private:
-  bool open(Container container) {
-    if (open_.size() == containers_max) return false;
-    container.first_device = items_.size();
-    open_.push_back(std::move(container));
-    return true;
-  }
-
-  /// Whether what comes now is the value of a known key.
-  [[nodiscard]] bool is_known_value() const {
-    return !open_.empty() && !open_.back().is_array && known_key(open_.back().key) != key_other;
-  }
-
-  /// Whether the innermost array is the value of a known key.
-  [[nodiscard]] bool is_wrapper() const {
-    if (open_.size() < 2) return false;
-    const Container& around = open_[open_.size() - 2];
-    return !around.is_array && known_key(around.key) != key_other;
-  }
-
-  /// A value that is no string: only where nobody looks.
-  [[nodiscard]] bool plain() const {
-    return !open_.empty() && !open_.back().lists_devices && !is_known_value() && !is_wrapper();
-  }
-
-  /// Gives the devices inside an object what it states for all of them.
-  void lend(const Container& around) {
-    const auto nonce = around.device[key_nonce].given ? nonce_of(around.device[key_nonce])
-                                                      : Result<SpdmNonce>(fail(Errc{}));
-    for (std::size_t i = around.first_device; i < items_.size(); ++i) {
-      if (!items_[i]) continue;
-      if (items_[i]->stated_architecture.empty()) {
-        items_[i]->stated_architecture = around.device[key_arch].text;
-      }
-      if (!items_[i]->stated_nonce && nonce) items_[i]->stated_nonce = *nonce;
-    }
-  }
-
-  bool too_many_ = false;
-  bool is_answer_ = false;
-  bool root_is_array_ = false;
-  std::vector<Container> open_;
-  std::vector<EvidenceItem> items_;
-};
+/// NVIDIA's service answers with [["JWT", token], …].
+bool is_service_answer(const JsonValue& root) {
+  return root.kind == JsonValue::Kind::array && !root.children.empty() &&
+         !root.children[0].children.empty() && root.children[0].children[0].text == "JWT";
+}
 
 }  // namespace
 
+Result<std::vector<FoundReport>> find_reports(const JsonValue& root) {
+  std::vector<FoundReport> out;
+  collect_reports(root, {}, out);
+  if (out.size() > evidence_items_max) return fail(errc::evidence_items);
+  return out;
+}
+
 Result<std::vector<EvidenceItem>> parse_evidence_json(std::string_view text) {
-  Handler handler;
-  const bool parsed =
-      text.size() <= evidence_file_max && json::sax_parse(text.begin(), text.end(), &handler);
-  return handler.result(parsed);
+  if (text.size() > evidence_file_max) return fail(errc::evidence_json_limit);
+  DAYMARK_TRY(const JsonTree tree, JsonTree::parse(text));
+  const JsonValue& root = tree.root();
+  if (is_service_answer(root)) return fail(errc::evidence_service_answer);
+  DAYMARK_TRY(std::vector<FoundReport> found, find_reports(root));
+  if (found.empty() && root.kind == JsonValue::Kind::object) return fail(errc::evidence_form);
+  if (found.empty())
+    return fail(root.children.empty() ? errc::evidence_items : errc::evidence_json);
+  std::vector<EvidenceItem> out;
+  out.reserve(found.size());
+  for (FoundReport& one : found)
+    out.push_back(std::move(one.item));
+  return out;
+}
+
+std::string unwrap_redfish_chain(const std::string& chain) {
+  const std::string text = plain_text(bytes_of(chain));
+  const auto resource = JsonTree::parse(text);
+  const JsonValue* const pem = resource ? resource->root().find("CertificateString") : nullptr;
+  return pem == nullptr ? chain : pem->text;
 }
 
 }  // namespace daymark::evidence

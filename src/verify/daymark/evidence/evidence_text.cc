@@ -44,8 +44,9 @@ Result<std::vector<Byte>> from_any_hex(std::string_view text) {
   if (plain.starts_with("0x") || plain.starts_with("0X")) plain.erase(0, 2);
   // "01:23:ef", as OpenSSL prints bytes.
   const bool is_parted = plain.size() > 2 && plain.size() % 3 == 2 && plain[2] == ':';
-  for (std::size_t i = 2; is_parted && i < plain.size(); i += 2)
-    if (plain[i] == ':') plain.erase(i, 1);
+  for (std::size_t i = 2; is_parted && i < plain.size(); i += 3)
+    if (plain[i] == ':') plain[i] = ' ';
+  if (is_parted) std::erase(plain, ' ');
   return from_hex(plain);
 }
 

@@ -19,9 +19,11 @@ constexpr std::size_t policy_entries_max = 256;
 constexpr std::array<std::string_view, 6> demandable{
     "freshness", "firmware identity", "revocation", "known", "issuer", "event log"};
 
-constexpr std::array<std::string_view, 9> policy_members{
-    "models", "drivers",       "vbios",        "modes",     "demand",
-    "pcrs",   "hold_accepted", "tpm_firmware", "ek_issuers"};
+constexpr std::array<std::string_view, 15> policy_members{
+    "models",      "drivers",   "vbios",          "modes",
+    "demand",      "pcrs",      "hold_accepted",  "tpm_firmware",
+    "ek_issuers",  "vm_images", "tcb_accepted",   "min_tcb_evaluation",
+    "snp_min_tcb", "snp_vmpl",  "snp_alias_check"};
 
 /// "SHA256:7:<hex>".
 std::optional<AllowedPcr> pcr_of(std::string_view text) {
@@ -48,18 +50,64 @@ std::optional<AllowedPcr> pcr_of(std::string_view text) {
 
 /// Where a member's texts are kept as they are.
 std::vector<std::string>* list_of(std::string_view name, EvidencePolicy& policy) {
-  const std::array<std::pair<std::string_view, std::vector<std::string>*>, 7> lists{
+  const std::array<std::pair<std::string_view, std::vector<std::string>*>, 8> lists{
       {{"models", &policy.models},
        {"drivers", &policy.drivers},
        {"vbios", &policy.vbios},
        {"modes", &policy.modes},
        {"tpm_firmware", &policy.tpm_firmware},
        {"ek_issuers", &policy.ek_issuers},
+       {"tcb_accepted", &policy.vm.tcb_accepted},
        {"demand", &policy.demand}}};
   for (const auto& [known, list] : lists) {
     if (known == name) return list;
   }
   return nullptr;
+}
+
+Outcome<VmImage> read_vm_image(const JsonNode& image) {
+  if (image.has("measurement")) {
+    DAYMARK_CHECK(image.has_only({"name", "measurement", "host_data"}));
+  } else {
+    DAYMARK_CHECK(image.has_only({"name", "mrtd", "rtmr0", "rtmr1", "rtmr2", "rtmr3", "mrconfigid",
+                                  "mrowner", "mrownerconfig"}));
+    for (const char* const required : {"mrtd", "rtmr0", "rtmr1", "rtmr2"})
+      DAYMARK_CHECK(image.at(required));
+  }
+  VmImage out{image.path(), {}};
+  DAYMARK_TRY(const std::vector<JsonNode::Field> fields, image.fields());
+  for (const auto& [name, value] : fields) {
+    if (name == "name") {
+      DAYMARK_TRY(out.name, value.plain_text(200));
+      continue;
+    }
+    const std::size_t size = name == "host_data" ? 32 : 48;
+    const auto bytes = from_any_hex(value.text().value_or(""));
+    if (!bytes || bytes->size() != size)
+      return value.must_be(std::to_string(size) + " bytes in hexadecimal");
+    out.measurements[name] = to_hex(*bytes);
+  }
+  return out;
+}
+
+/// Returns false for a member that is a list.
+Outcome<bool> read_vm_setting(std::string_view name, const JsonNode& value, VmPolicy& out) {
+  if (name == "min_tcb_evaluation") {
+    DAYMARK_TRY(out.min_tcb_evaluation, value.number());
+  } else if (name == "snp_vmpl") {
+    DAYMARK_TRY(out.snp_vmpl, value.number(0, 3));
+  } else if (name == "snp_alias_check") {
+    DAYMARK_TRY(out.snp_alias_check, value.boolean());
+  } else if (name == "snp_min_tcb") {
+    DAYMARK_CHECK(value.has_only({"fmc", "boot_loader", "tee", "snp", "microcode"}));
+    DAYMARK_TRY(const std::vector<JsonNode::Field> fields, value.fields());
+    for (const auto& [component, version] : fields) {
+      DAYMARK_TRY(out.snp_min_tcb[component], version.number(0, 255));
+    }
+  } else {
+    return false;
+  }
+  return true;
 }
 
 /// Adds one item of the list `name` to the policy.
@@ -68,6 +116,11 @@ Outcome<void> read_policy_item(std::string_view name, const JsonNode& item, Evid
     DAYMARK_TRY(out.hold_accepted.emplace_back(), item.bytes<sizeof(Digest)>());
     return {};
   }
+  if (name == "vm_images") {
+    DAYMARK_TRY(out.vm.images.emplace_back(), read_vm_image(item));
+    return {};
+  }
+  if (name == "tcb_accepted") DAYMARK_CHECK(item.word(tcb_statuses));
   DAYMARK_TRY(std::string text, item.text());
   if (text.empty()) return item.invalid("is empty");
   if (name == "pcrs") {
@@ -91,6 +144,8 @@ Outcome<EvidencePolicy> read_policy_members(std::string_view text) {
   DAYMARK_TRY(const std::vector<JsonNode::Field> lists, document.root().fields());
   EvidencePolicy out;
   for (const auto& [name, list] : lists) {
+    DAYMARK_TRY(const bool is_setting, read_vm_setting(name, list, out.vm));
+    if (is_setting) continue;
     DAYMARK_TRY(const std::vector<JsonNode> items, list.items(policy_entries_max));
     for (const JsonNode& item : items)
       DAYMARK_CHECK(read_policy_item(name, item, out));

@@ -1,6 +1,9 @@
 // What a verifier's owner allows, beside what is genuine and known: a small JSON file.
 #pragma once
 
+#include <array>
+#include <map>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,6 +22,31 @@ struct AllowedPcr {
   std::uint16_t hash = 0;  ///< TPM_ALG_ID
   unsigned pcr = 0;
   std::vector<Byte> value;
+};
+
+/// Intel's TCB statuses that a policy can accept, from best to worst.
+inline constexpr std::array<std::string_view, 6> tcb_statuses{"UpToDate",
+                                                              "SWHardeningNeeded",
+                                                              "ConfigurationNeeded",
+                                                              "ConfigurationAndSWHardeningNeeded",
+                                                              "OutOfDate",
+                                                              "OutOfDateConfigurationNeeded"};
+
+/// An approved image of a confidential VM.
+struct VmImage {
+  std::string name;
+  /// In lower-case hexadecimal. One that is left out must be zero, except "rtmr3".
+  std::map<std::string, std::string> measurements;
+};
+
+/// The members are described in docs/spec/confidential-vms.md.
+struct VmPolicy {
+  std::vector<VmImage> images;
+  std::vector<std::string> tcb_accepted;
+  unsigned min_tcb_evaluation = 0;
+  std::map<std::string, unsigned> snp_min_tcb;
+  std::optional<unsigned> snp_vmpl;
+  bool snp_alias_check = false;
 };
 
 /// A list that is empty allows everything. Texts are compared without regard to case, '_' and '-'.
@@ -41,12 +69,13 @@ struct EvidencePolicy {
   std::vector<std::string> ek_issuers;
   /// SHA-256 of each certificate (DER) that may be on hold.
   std::vector<Digest> hold_accepted;
+  VmPolicy vm = {};
 };
 
 /// One JSON object with these members and no other, each optional:
 /// {"models": […], "drivers": […], "vbios": […], "modes": […], "demand": […],
 ///  "hold_accepted": [64 hex digits, …], "pcrs": ["SHA256:7:<hex>", …], "tpm_firmware": […],
-///  "ek_issuers": […]}.
+///  "ek_issuers": […]}, and those of VmPolicy.
 /// Errors: errc::policy_form with the member or value that is not understood and what would be,
 /// errc::json_malformed; each about `file`.
 [[nodiscard]] Outcome<EvidencePolicy> read_policy(std::string_view text, std::string file = {});

@@ -67,3 +67,4 @@
 #include "daymark/base/errors/redfish.def"
 #include "daymark/base/errors/charter.def"
 #endif
+#include "daymark/base/errors/cvm.def"

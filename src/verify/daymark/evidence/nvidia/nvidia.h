@@ -29,6 +29,8 @@ struct NvidiaEvidence {
   /// What the sender says about the report; checked against it, never relied on.
   std::optional<SpdmNonce> stated_nonce;
   std::string stated_architecture;
+  /// The nonce was stated for the whole answer, and the device may have been given a hash of it.
+  bool is_nonce_inherited = false;
 };
 
 struct VerifyOptions {

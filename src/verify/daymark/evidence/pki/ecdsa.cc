@@ -5,8 +5,6 @@ namespace daymark::evidence {
 
 namespace {
 
-constexpr std::size_t coordinate_size = 48;
-
 /// INTEGER of DER (X.690 §8.3): no more leading zeros than the sign bit needs.
 void put_integer(std::vector<Byte>& out, ByteView number) {
   while (number.size() > 1 && number.front() == 0)
@@ -20,7 +18,7 @@ void put_integer(std::vector<Byte>& out, ByteView number) {
 
 }  // namespace
 
-std::vector<Byte> der_signature(ByteView signature) {
+std::vector<Byte> der_signature(ByteView signature, std::size_t coordinate_size) {
   if (signature.size() != 2 * coordinate_size) return {};
   std::vector<Byte> out{der::sequence, 0};
   put_integer(out, signature.first(coordinate_size));

@@ -1,4 +1,4 @@
-// ECDSA P-384 signatures in the form that OpenSSL takes.
+// ECDSA signatures in the form that OpenSSL takes.
 #pragma once
 
 #include <vector>
@@ -7,7 +7,7 @@
 
 namespace daymark::evidence {
 
-/// DER of SEQUENCE { r, s } from r then s, 48 bytes each; empty for another length.
-[[nodiscard]] std::vector<Byte> der_signature(ByteView signature);
+/// DER of SEQUENCE { r, s } from r then s, `coordinate_size` bytes each; empty for another length.
+[[nodiscard]] std::vector<Byte> der_signature(ByteView signature, std::size_t coordinate_size = 48);
 
 }  // namespace daymark::evidence

@@ -45,7 +45,9 @@ EarJson vector_of(const EvidenceVerdict& verdict) {
   const Errc reason = verdict.genuine.reason.code;
   const bool forged = reason == errc::evidence_signature || reason == errc::tpm_signature;
   // Only the device's own maker says what hardware it is; a TPM may be software.
-  const Answer hardware = verdict.kind.starts_with("nvidia") ? verdict.genuine : Answer{};
+  const bool is_hardware = verdict.kind.starts_with("nvidia") || verdict.kind == "tdx-quote" ||
+                           verdict.kind == "snp-report";
+  const Answer hardware = is_hardware ? verdict.genuine : Answer{};
   const int instance = forged ? crypto_failed : unrecognized_instance;
   return {{"instance-identity", claim_of(verdict.genuine, {recognized_instance, instance})},
           {"configuration",

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "daymark/evidence/policy.h"
+#include "daymark/evidence/tpm/ek_certificate.h"
 #include "daymark/evidence/tpm/tpm_quote.h"
 
 namespace daymark::evidence {

@@ -1,0 +1,64 @@
+// Finds the evidence in a cloud's answer by its content, and groups it by virtual machine. A part
+// belongs to the nearest quote in the smallest container that has any. Nothing is verified here.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "daymark/evidence/cvm/quotes.h"
+#include "daymark/evidence/cvm/rtmr_log.h"
+#include "daymark/evidence/evidence_file.h"
+#include "daymark/evidence/tpm/tpm_quote.h"
+
+namespace daymark::evidence::cvm {
+
+inline constexpr std::size_t answer_quotes_max = 256;
+
+/// A value that the answer states, and to which a quote's report data may commit.
+struct StatedValue {
+  std::string path;
+  std::string text;
+  std::vector<Byte> bytes;
+};
+
+struct DeviceReport {
+  std::string name;  ///< The file, with "#N" if it has several reports.
+  std::string path;
+  EvidenceItem item;
+};
+
+/// A JSON object whose hash may be in the report data.
+struct HashedSection {
+  std::string path;
+  std::array<Digest, 2> hashes;  ///< Of its exact text, and of that without white space.
+};
+
+/// One quote with all that belongs to it, or the devices that belong to no quote.
+struct EvidenceGroup {
+  /// The file, and then the JSON path after a colon. It is empty if there is no quote.
+  std::string quote_path;
+  std::optional<Platform> platform;  ///< It is empty if the quote cannot be read.
+  std::vector<Byte> quote;
+  std::vector<VendorCertificate> certificates;  ///< AMD's.
+  std::vector<Result<Rtmrs>> logs;
+  std::vector<Byte> azure_report;
+  std::optional<Result<TpmQuoteEvidence>> tpm;
+  std::vector<DeviceReport> devices;
+  std::vector<std::vector<Byte>> nonces;  ///< Those that the answer states, nearest first.
+  std::map<std::string, StatedValue, std::less<>> values;  ///< By the name of their member.
+  std::map<std::string, HashedSection, std::less<>> sections;
+};
+
+struct FoundAnswer {
+  std::vector<EvidenceGroup> groups;  ///< It is empty if nothing in the file can be read.
+  std::vector<std::string> unread;    ///< The paths of the largest parts that are in no group.
+
+  [[nodiscard]] bool has_quote() const;
+};
+
+/// Reads JSON, or one quote or report that is raw, hexadecimal or base64. What the file repeats in
+/// another place is returned once. Errors: those of JsonTree::parse and find_reports.
+[[nodiscard]] Result<FoundAnswer> find_answer(const std::string& name, ByteView content);
+
+}  // namespace daymark::evidence::cvm
