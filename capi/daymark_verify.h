@@ -23,7 +23,7 @@ extern "C" {
 enum {
   DAYMARK_HOLDS = 0,     /* evidence: genuine; bundle: verified under the given fingerprint */
   DAYMARK_REFUSED = 1,   /* something does not hold; the JSON names it */
-  DAYMARK_UNDECIDED = 2, /* consistent, but whom to trust was not said */
+  DAYMARK_UNDECIDED = 2, /* trust or collateral is missing, or the form cannot be read */
   DAYMARK_MISUSE = 3,    /* the request is not well-formed; no JSON */
   DAYMARK_FAILED = 4     /* no memory, or the library is broken; no JSON */
 };
@@ -35,7 +35,8 @@ struct daymark_bytes {
 
 struct daymark_evidence_request {
   size_t struct_size;                     /* sizeof(struct daymark_evidence_request) */
-  struct daymark_bytes evidence;          /* report (raw, hexadecimal, NVIDIA's JSON), token, or a
+  struct daymark_bytes evidence;          /* a cloud's answer, a TDX quote, an SEV-SNP report, a GPU
+                                             report (raw, hexadecimal, NVIDIA's JSON), token, or a
                                              governor's attestation with its submodules */
   struct daymark_bytes chain;             /* PEM, leaf first; for reports that bring none */
   const struct daymark_bytes* references; /* NVIDIA's reference values (SWID XML) */
@@ -48,6 +49,12 @@ struct daymark_evidence_request {
   size_t answer_count;
   struct daymark_bytes answer_nonce; /* the number sent to the responders; answers must carry it */
   struct daymark_bytes policy;       /* what you allow (JSON, docs/spec/evidence.md) */
+  /* The members below are for confidential VMs. A struct_size that ends here is also accepted. */
+  const struct daymark_bytes* collateral;    /* the contents of files from Intel, AMD or NVIDIA */
+  size_t collateral_count;                   /* at most 10,000 */
+  const struct daymark_bytes* more_evidence; /* other files of this answer, such as GPU reports */
+  size_t more_evidence_count;                /* at most 15 */
+  struct daymark_bytes event_log;            /* of a TDX guest (CCEL or JSON) or a TPM */
 };
 
 /* A TPM's statement. Empty where you have or want nothing of the kind. */
@@ -88,7 +95,8 @@ struct daymark_model_request {
   int64_t as_of_ms;
 };
 
-/* Judges evidence. On DAYMARK_HOLDS and DAYMARK_REFUSED *json is a text that daymark_free frees. */
+/* Returns one verdict on all the evidence. Accept it only on DAYMARK_HOLDS. Unless the result is
+ * DAYMARK_MISUSE or DAYMARK_FAILED, *json is a string that you must pass to daymark_free. */
 int daymark_verify_evidence(const struct daymark_evidence_request* request, char** json);
 
 /* Judges a bundle. fingerprint: 32 bytes, the charter that you trust, or NULL: then a bundle that

@@ -1,6 +1,6 @@
 #!/bin/bash
 # libdaymark-verify as others use it: from Python over ctypes, from C; it exports six functions and can open no socket.
-#   test.sh SOURCE_DIR LIBRARY
+#   test.sh SOURCE_DIR LIBRARY PROGRAM
 set -euo pipefail
 cd "$1"
 library=$2
@@ -20,7 +20,17 @@ ask() { # STATUS FILTER ARGUMENT…
 ask 0 '.verdict == "genuine" and .level == "L3"' evidence $h100/report.hex --chain $h100/chain.pem --as-of "$then"
 ask 0 '.comparison.matched == 33' evidence $h100/report.hex --chain $h100/chain.pem --rim $h100/rim-driver.xml --rim $h100/rim-vbios.xml --as-of "$then"
 ask 1 '.verdict == "refused"' evidence $h100/report.hex --chain $h100/chain.pem --as-of "$then" --nonce "$(printf '00%.0s' {1..32})"
-ask 1 '.verdict == "refused"' evidence capi/verify.py --as-of "$then"
+ask 2 '.verdict == "undecided"' evidence capi/verify.py --as-of "$then"
+ask 2 '[.items[].file] == ["evidence", "evidence-2"] and .answer.distinct_gpus == 1' evidence $h100/report.hex capi/verify.py \
+  --chain $h100/chain.pem --as-of "$then"
+ask 0 '.comparison.matched == 33' evidence $h100/report.hex --chain $h100/chain.pem --as-of "$then" \
+  --collateral $h100/rim-driver.xml --collateral $h100/rim-vbios.xml
+ask 3 none evidence $h100/report.hex --chain $h100/chain.pem --as-of "$then" --collateral capi/verify.py
+if [ -d "${DAYMARK_VECTORS:-}/evidence/cvm" ]; then
+  python3 -B capi/test_recordings.py "$library" "$3" "$DAYMARK_VECTORS/evidence/cvm"
+else
+  echo "capi: skipped the recordings of confidential VMs, because DAYMARK_VECTORS has no evidence/cvm"
+fi
 ask 3 none evidence $h100/report.hex --chain $h100/chain.pem --as-of "$then" --nonce 00
 printf '{"drivers": ["1.2.3"]}' >"$work/policy.json"
 ask 1 '.reason.name == "policy_driver"' evidence $h100/report.hex --chain $h100/chain.pem --as-of "$then" --policy "$work/policy.json"
@@ -80,11 +90,24 @@ int main(void) {
   ask.reference_count = 3;
   wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_MISUSE;
   ask.reference_count = 0;
+  ask.event_log = broken;
+  wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_MISUSE;
+  ask.event_log.size = 0;
+  ask.more_evidence = &broken;
+  ask.more_evidence_count = 1;
+  wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_MISUSE;
+  ask.more_evidence_count = 0;
+  ask.collateral_count = 1;
+  wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_MISUSE;
+  /* With the size of the second form, the invalid collateral is not read. */
+  ask.struct_size = offsetof(struct daymark_evidence_request, policy) + sizeof ask.policy;
+  wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_UNDECIDED;
+  daymark_free(json);
   ask.struct_size = 8;
   wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_MISUSE;
   /* A caller of the first form: it knows nothing of what came later. */
   ask.struct_size = offsetof(struct daymark_evidence_request, answers);
-  wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_REFUSED;
+  wrong |= daymark_verify_evidence(&ask, &json) != DAYMARK_UNDECIDED;
   daymark_free(json);
   struct daymark_tpm_request tpm = {sizeof tpm};
   tpm.activation = broken;

@@ -1,12 +1,13 @@
 #!/usr/bin/env python3
 """Daymark's verifiers from Python, over libdaymark-verify and ctypes alone.
 
-verify.py LIBRARY evidence FILE [--chain PEM] [--rim FILE]… [--ocsp FILE]… [--ocsp-nonce HEX] [--policy FILE] [--nonce HEX] [--key FILE] --as-of UNIX_MS
+verify.py LIBRARY evidence FILE… [--collateral FILE]… [--event-log FILE]
+    [--chain PEM] [--rim FILE]… [--ocsp FILE]… [--ocsp-nonce HEX] [--policy FILE] [--nonce HEX] [--key FILE] --as-of UNIX_MS
 verify.py LIBRARY tpm FILE [--signature FILE] [--key FILE] [--pcrs FILE] [--reference-pcrs FILE] [--nonce HEX] [--policy FILE] --as-of UNIX_MS
 verify.py LIBRARY model FOLDER --bundle FILE [--key FILE | --ca PEM] [--trust-root JSON] [--identity TEXT --issuer TEXT] --as-of UNIX_MS
 verify.py LIBRARY bundle FILE [--trust HEX]
 
-Prints the verdict as JSON and ends with 0 where it holds, 1 where it is refused, 2 where nothing was said of whom to trust.
+Prints the verdict as JSON and ends with 0 where it holds, 1 where it is refused, 2 where it is undecided.
 """
 import argparse
 import ctypes
@@ -26,7 +27,9 @@ class Bytes(ctypes.Structure):
 class EvidenceRequest(ctypes.Structure):
     _fields_ = [("struct_size", ctypes.c_size_t), ("evidence", Bytes), ("chain", Bytes), ("references", ctypes.POINTER(Bytes)),
                 ("reference_count", ctypes.c_size_t), ("nonce", Bytes), ("key", Bytes), ("as_of_ms", ctypes.c_int64),
-                ("answers", ctypes.POINTER(Bytes)), ("answer_count", ctypes.c_size_t), ("answer_nonce", Bytes), ("policy", Bytes)]
+                ("answers", ctypes.POINTER(Bytes)), ("answer_count", ctypes.c_size_t), ("answer_nonce", Bytes), ("policy", Bytes),
+                ("collateral", ctypes.POINTER(Bytes)), ("collateral_count", ctypes.c_size_t),
+                ("more_evidence", ctypes.POINTER(Bytes)), ("more_evidence_count", ctypes.c_size_t), ("event_log", Bytes)]
 
 
 class TpmRequest(ctypes.Structure):
@@ -65,11 +68,14 @@ class Verifier:
         self.library.daymark_free(text)
         return result, json
 
-    def evidence(self, content, as_of_ms, chain=b"", references=(), nonce=b"", key=b"", answers=(), answer_nonce=b"", policy=b""):
+    def evidence(self, content, as_of_ms, chain=b"", references=(), nonce=b"", key=b"", answers=(), answer_nonce=b"", policy=b"",
+                 collateral=(), more_evidence=(), event_log=b""):
         listed = (Bytes * len(references))(*map(Bytes.of, references))
         stapled = (Bytes * len(answers))(*map(Bytes.of, answers))
         request = EvidenceRequest(ctypes.sizeof(EvidenceRequest), Bytes.of(content), Bytes.of(chain), listed, len(references),
-                                  Bytes.of(nonce), Bytes.of(key), as_of_ms, stapled, len(answers), Bytes.of(answer_nonce), Bytes.of(policy))
+                                  Bytes.of(nonce), Bytes.of(key), as_of_ms, stapled, len(answers), Bytes.of(answer_nonce), Bytes.of(policy),
+                                  (Bytes * len(collateral))(*map(Bytes.of, collateral)), len(collateral),
+                                  (Bytes * len(more_evidence))(*map(Bytes.of, more_evidence)), len(more_evidence), Bytes.of(event_log))
         return self._answer(lambda out: self.library.daymark_verify_evidence(ctypes.byref(request), out))
 
     def tpm(self, statement, as_of_ms, **parts):
@@ -101,6 +107,9 @@ def main():
     parser.add_argument("library")
     parser.add_argument("what", choices=["evidence", "tpm", "model", "bundle"])
     parser.add_argument("file")
+    parser.add_argument("more_evidence", nargs="*")
+    parser.add_argument("--collateral", action="append", default=[])
+    parser.add_argument("--event-log")
     parser.add_argument("--chain")
     parser.add_argument("--rim", action="append", default=[])
     parser.add_argument("--nonce", default="")
@@ -112,6 +121,8 @@ def main():
     for name in ("--policy", "--signature", "--pcrs", "--reference-pcrs", "--bundle", "--ca", "--trust-root", "--identity", "--issuer"):
         parser.add_argument(name)
     ask = parser.parse_args()
+    if ask.what != "evidence" and (ask.more_evidence or ask.collateral or ask.event_log):
+        parser.error("only `evidence` takes several files, --collateral and --event-log")
     verifier = Verifier(ask.library)
     given = lambda path: read(path) if path else b""
     if ask.what == "tpm":
@@ -125,7 +136,8 @@ def main():
     else:
         result, json = verifier.evidence(read(ask.file), ask.as_of, read(ask.chain) if ask.chain else b"", [read(rim) for rim in ask.rim],
                                          bytes.fromhex(ask.nonce), given(ask.key), [read(one) for one in ask.ocsp],
-                                         bytes.fromhex(ask.ocsp_nonce), given(ask.policy))
+                                         bytes.fromhex(ask.ocsp_nonce), given(ask.policy), [read(one) for one in ask.collateral],
+                                         [read(one) for one in ask.more_evidence], given(ask.event_log))
     print(json)
     return result
 
