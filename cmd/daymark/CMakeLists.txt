@@ -2,7 +2,7 @@
 # use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
 # linked, so nothing is compiled twice.
 set(optional_names audit/ catalog/ conformance/ demo/ dossier/ fleet/ pod/ redteam/ seal/ stocktake/ twin/ unseal/ watch/ common/answer_printer
-  common/file_kind_optional common/inventory_input evidence/compare gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake locate/probe locate/records locate/respond log/monitor
+  common/file_kind_optional common/inventory_input evidence/compare evidence/fetch gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake locate/probe locate/records locate/respond log/monitor
   usage/classify)
 list(JOIN optional_names "|" optional_pattern)
 file(GLOB core CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} main.cc */*.cc)

@@ -7,6 +7,7 @@
 #include "common/commands.h"
 #include "common/file_kind.h"
 #include "evidence/compare.h"
+#include "evidence/fetch.h"
 #include "gate/ask.h"
 #include "gate/job.h"
 #include "gate/subcommands.h"
@@ -95,6 +96,10 @@ void add_watch(CLI::App& app, Session& session) {
 
 void add_evidence_compare(CLI::App& evidence, Session& session) {
   add_omitted(evidence, session, {"compare"});
+}
+
+void add_evidence_fetch(CLI::App& evidence, Session& session) {
+  add_omitted(evidence, session, {"fetch"});
 }
 
 void add_gate_ask(CLI::App& family, Session& session) {

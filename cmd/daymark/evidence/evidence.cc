@@ -3,6 +3,7 @@
 #include "common/commands.h"
 #include "evidence/ascend.h"
 #include "evidence/compare.h"
+#include "evidence/fetch.h"
 #include "evidence/governor.h"
 #include "evidence/tpm.h"
 
@@ -376,6 +377,7 @@ void add_evidence(CLI::App& app, Session& session) {
       app.add_subcommand("evidence", "Verify and inspect attestation evidence from devices");
   family->require_subcommand(1);
   add_verify(*family, session);
+  add_evidence_fetch(*family, session);
   add_explain(*family, session);
   add_evidence_compare(*family, session);
   add_evidence_nonce(*family, session);

@@ -1,0 +1,10 @@
+// daymark evidence fetch: downloads the collateral that `evidence verify` needs.
+#pragma once
+
+#include "common/session.h"
+
+namespace daymark::cli {
+
+void add_evidence_fetch(CLI::App& evidence, Session& session);
+
+}  // namespace daymark::cli
