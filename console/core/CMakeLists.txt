@@ -57,6 +57,7 @@ sources(src/host/daymark/order charter_print check check_log check_order check_s
   finding_file lapse leaf_file named order_file outside_control phrases powers reviewed_signing signed_file signer_sets voucher)
 sources(src/host/daymark/ranging receipt_verifier)
 sources(src/verify/daymark/evidence * governor/* nvidia/* pki/* tokens/*)
+sources(src/verify/daymark/evidence/cvm *)
 sources(src/verify/daymark/evidence/tpm *)
 sources(src/verify/daymark/bundle *)
 sources(src/fleet/daymark/monitor head_book)

@@ -49,8 +49,8 @@ Outcome<Json> dispatch(Session& session, Question& question) {
   DAYMARK_CHECK(question.in.enter_array(arguments_max));
   question.language = language_of(language);
   const std::vector<NamedAnswer> general(answers.begin(), answers.end());
-  for (const auto& table : {general, dossier_answers(), file_answers(), signing_answers(),
-                            stocktake_answers(), usage_answers()}) {
+  for (const auto& table : {general, dossier_answers(), evidence_answers(), file_answers(),
+                            signing_answers(), stocktake_answers(), usage_answers()}) {
     const auto found = std::ranges::find(table, name, &NamedAnswer::name);
     if (found != table.end()) return found->answer(session, question);
   }

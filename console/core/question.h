@@ -77,6 +77,7 @@ struct NamedAnswer {
 };
 
 [[nodiscard]] std::vector<NamedAnswer> dossier_answers();
+[[nodiscard]] std::vector<NamedAnswer> evidence_answers();
 [[nodiscard]] std::vector<NamedAnswer> file_answers();
 [[nodiscard]] std::vector<NamedAnswer> signing_answers();
 [[nodiscard]] std::vector<NamedAnswer> stocktake_answers();

@@ -11,6 +11,7 @@ import { AccessScreen, SignIn } from './screens/access';
 import { ChipScreen } from './screens/chip';
 import { DossierScreen } from './screens/dossier';
 import { DraftScreen } from './screens/draft';
+import { EvidenceScreen } from './screens/evidence';
 import { FleetScreen } from './screens/fleet';
 import { HomeScreen } from './screens/home';
 import { InboxScreen, waitingCount } from './screens/inbox';
@@ -37,6 +38,7 @@ type ScreenName =
   | 'submit'
   | 'log'
   | 'proof'
+  | 'evidence'
   | 'stocktake'
   | 'dossier'
   | 'access';
@@ -63,6 +65,7 @@ const screens: Screen[] = [
   { name: 'submit', View: SubmitScreen, needs: 'credential', under: 'orders' },
   { name: 'log', View: LogScreen, needs: 'address' },
   { name: 'proof', View: ProofScreen },
+  { name: 'evidence', View: EvidenceScreen },
   { name: 'stocktake', View: StocktakeScreen },
   { name: 'dossier', View: DossierScreen },
   { name: 'access', View: AccessScreen },
@@ -211,7 +214,7 @@ export function Page({
         {isOpen ? <View key={route.path} subject={route.subject} /> : <SignedOut screen={name} />}
       </main>
       <footer>
-        {name !== 'stocktake' && name !== 'dossier' && <Legend />}
+        {!['evidence', 'stocktake', 'dossier'].includes(name) && <Legend />}
         <p>{say(isSaved ? 'savedForm' : 'servedForm')}</p>
       </footer>
     </>

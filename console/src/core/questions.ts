@@ -2,6 +2,7 @@
 import type { Bytes } from '../base/bytes';
 import type { Item } from '../base/cbor';
 import type { DossierQuestions } from './dossier';
+import type { EvidenceQuestions } from './evidence';
 import type { SigningQuestions } from './signing';
 import type { StocktakeQuestions } from './stocktake';
 import type { UsageQuestions } from './usage';
@@ -159,7 +160,12 @@ export interface Entry extends Partial<Refused> {
 
 /** A `message` is an order with its proof, as GET /orders/HASH/message gives it. */
 export interface Questions
-  extends DossierQuestions, SigningQuestions, StocktakeQuestions, UsageQuestions {
+  extends
+    DossierQuestions,
+    EvidenceQuestions,
+    SigningQuestions,
+    StocktakeQuestions,
+    UsageQuestions {
   /** The JSON of `daymark verify bundle`, as text. */
   verifyBundle: [[bundle: Bytes, trust: Bytes | null], string];
   makeBundle: [

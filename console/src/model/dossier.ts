@@ -67,7 +67,7 @@ function checkSize(size: number, count: number) {
 }
 
 /** The files of a chosen directory get their paths within it. */
-export async function readFiles(files: File[]): Promise<NamedFile[]> {
+export async function readFiles(files: File[], keepsDirectoryName = false): Promise<NamedFile[]> {
   checkSize(
     files.reduce((sum, { size }) => sum + size, 0),
     files.length,
@@ -75,7 +75,8 @@ export async function readFiles(files: File[]): Promise<NamedFile[]> {
   const read: NamedFile[] = [];
   for (const file of files) {
     const [name, content] = await namedFile(file);
-    read.push([file.webkitRelativePath.replace(/^[^/]*\//, '') || name, content]);
+    const path = file.webkitRelativePath;
+    read.push([(keepsDirectoryName ? path : path.replace(/^[^/]*\//, '')) || name, content]);
   }
   return read;
 }
@@ -147,7 +148,7 @@ export function listEvidence(evidence: NamedFile[]) {
   });
 }
 
-function withKnownAlgorithms<T extends object>(answer: T | MissingAlgorithm): T {
+export function withKnownAlgorithms<T extends object>(answer: T | MissingAlgorithm): T {
   if ('missingAlgorithm' in answer)
     throw new Error(say('audit.missingAlgorithm', answer.missingAlgorithm));
   return answer;

@@ -67,6 +67,8 @@ interface FilesProps {
   expand?: (file: NamedFile) => NamedFile[];
   describe?: (name: string) => ComponentChildren;
   takesDirectory?: boolean;
+  /** The names of files from a directory then start with its own. */
+  keepsDirectoryName?: boolean;
 }
 
 export function FilesField({
@@ -76,6 +78,7 @@ export function FilesField({
   expand,
   describe,
   takesDirectory,
+  keepsDirectoryName,
 }: FilesProps) {
   const reading = useTask();
   // Files can be added while earlier ones are still being read.
@@ -83,7 +86,7 @@ export function FilesField({
   latest.current = { files, onFiles };
   const add = (chosen: File[]) =>
     reading.run(async () => {
-      const read = await readFiles(chosen);
+      const read = await readFiles(chosen, keepsDirectoryName);
       latest.current.onFiles(withAdded(latest.current.files, expand ? read.flatMap(expand) : read));
     });
   return (

@@ -1,7 +1,15 @@
 // The first screen of a saved page: one way in for each kind of user.
 import { say } from '../words/language';
 
-const tasks = ['key', 'stocktake', 'dossier', 'dossier/verify', 'fleet', 'proof'] as const;
+const tasks = [
+  'key',
+  'stocktake',
+  'dossier',
+  'dossier/verify',
+  'fleet',
+  'proof',
+  'evidence',
+] as const;
 
 export function HomeScreen() {
   return (

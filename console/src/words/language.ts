@@ -2,6 +2,7 @@
 import { day, hour, minute } from '../base/time';
 import { consequences } from './consequences';
 import { dossier } from './dossier';
+import { evidence } from './evidence';
 import { fleet } from './fleet';
 import { labels } from './labels';
 import { sentences } from './sentences';
@@ -24,6 +25,7 @@ export const phrases = {
   ...consequences,
   ...stocktake,
   ...dossier,
+  ...evidence,
   ...usage,
 };
 
