@@ -187,9 +187,10 @@ void add_dossier(CLI::App& app, Session& session) {
       ->needs(out);
   command->add_option("--todo", options->todo, "To-do list to write for the submitter (HTML)");
   command
-      ->add_option("--trust", options->trust,
-                   "Signer to trust: a charter's fingerprint, the SHA-256 of your own challenge, a "
-                   "chip ID or a public key file; can be repeated")
+      ->add_option(
+          "--trust", options->trust,
+          "Signer to trust: a charter's fingerprint, the SHA-256 of your own challenge, a "
+          "nonce that you sent to a cloud, a chip ID or a public key file; can be repeated")
       ->allow_extra_args(false);
   command->add_option("--location,--place", options->place,
                       "Declared location of the GPUs: country codes such as SG,MY, or LAT,LON,KM");

@@ -90,8 +90,8 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
     return command->add_option(name, value, help);
   };
   add("files", arguments->input.files,
-      "One or more challenges with overlapping windows, followed by answers or directories of "
-      "answers; or a single record file")
+      "One or more challenges with overlapping windows, followed by answers of hosts or clouds, "
+      "collateral, or directories of these; or a single record file")
       ->required();
   add("--list", arguments->input.lists,
       "List file that stocktake new wrote (default: NAME.list beside the challenge)")

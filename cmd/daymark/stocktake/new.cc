@@ -121,6 +121,8 @@ std::string text_of_stocktake(const NewStocktakeOptions& options,
       say(stocktake_phrase::answer_window, to_rfc3339(challenge.from), to_rfc3339(challenge.until));
   if (challenge.beacons.empty()) {
     out += say(stocktake_phrase::no_beacon_given);
+    out += say(stocktake_phrase::cloud_nonce,
+               to_hex(stocktake::digest_of_challenge(created.challenge_file)));
   }
   out += say(stocktake_phrase::wrote_challenge_and_list, options.out, list,
              std::filesystem::path(options.out).filename().string());

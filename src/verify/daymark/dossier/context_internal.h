@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -48,6 +49,9 @@ struct Context {
   const ParsedOptionFiles& given;
   evidence::DeviceHistory history;
   stocktake::ReaderChoices reader;
+  std::set<Digest> challenges = {};  ///< Those of all stocktakes.
+  /// Stocktakes with answers of clouds wait here until the serials of all keys are known.
+  std::vector<std::pair<stocktake::StocktakeResult, Exhibit*>> cloud_stocktakes = {};
 
   [[nodiscard]] const SupportingFiles& all(FileKind kind) const;
 

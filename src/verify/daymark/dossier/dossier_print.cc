@@ -193,12 +193,14 @@ class Printer {
   }
 
   [[nodiscard]] OrderedJson file(const Exhibit& exhibit) const {
-    return {{"name", exhibit.name},
-            {"sha256", to_hex(exhibit.sha256)},
-            {"bytes", exhibit.size},
-            {"kind", say(title_of(exhibit.kind))},
-            {"problem", reason(exhibit.problem)},
-            {"problem_words", text_or_nothing(exhibit.problem_words)}};
+    OrderedJson out{{"name", exhibit.name},
+                    {"sha256", to_hex(exhibit.sha256)},
+                    {"bytes", exhibit.size},
+                    {"kind", say(title_of(exhibit.kind))},
+                    {"problem", reason(exhibit.problem)},
+                    {"problem_words", text_or_nothing(exhibit.problem_words)}};
+    if (!exhibit.verdict.empty()) out["verdict"] = exhibit.verdict;
+    return out;
   }
 
   const Dossier& dossier_;

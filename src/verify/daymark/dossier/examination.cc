@@ -19,10 +19,11 @@ using evidence::NamedContent;
 using internal::Context;
 
 /// Small files that stay in memory, because they are needed to verify others.
-constexpr std::array<FileKind, 9> supporting_kinds{
+constexpr std::array<FileKind, 10> supporting_kinds{
     FileKind::references,    FileKind::certificates,        FileKind::revocation,
     FileKind::tpm_statement, FileKind::tpm_signature,       FileKind::tpm_values,
-    FileKind::boot_log,      FileKind::stocktake_challenge, FileKind::stocktake_list};
+    FileKind::boot_log,      FileKind::stocktake_challenge, FileKind::stocktake_list,
+    FileKind::collateral};
 
 Outcome<internal::ParsedOptionFiles> parse_option_files(const OptionFiles& files) {
   internal::ParsedOptionFiles out;
@@ -77,11 +78,7 @@ class Examination {
     // These files name the GPUs and their hosts. Bundles also determine which GPUs are trusted.
     examine_all(FileKind::bundle, internal::examine_bundle);
     examine_all(FileKind::host_description, internal::examine_host_description);
-    examine_all(FileKind::stocktake_record, internal::examine_stocktake_record);
-    internal::Stocktakes stocktakes(context_);
-    each(FileKind::stocktake_answer,
-         [&](const NamedContent& file, Exhibit& out) { stocktakes.take(file, out); });
-    std::move(stocktakes).finish(out_);
+    examine_stocktakes_and_clouds();
     each(FileKind::measurement_list, [&](const NamedContent& file, Exhibit& out) {
       context_.firmware.add_list(file.content, out);
     });
@@ -91,6 +88,8 @@ class Examination {
     examine_all(FileKind::usage, internal::examine_usage);
     examine_all(FileKind::device_evidence, internal::examine_reports);
     examine_all(FileKind::tpm_statement, internal::examine_tpm);
+    each(FileKind::cloud_answer,
+         [&](const NamedContent& file, Exhibit& out) { examine_virtual_tpm(file, out); });
     examine_all(FileKind::token, internal::examine_token);
     examine_all(FileKind::governor, internal::examine_governor);
     examine_all(FileKind::outflow, internal::examine_egress);
@@ -108,6 +107,30 @@ class Examination {
   }
 
  private:
+  void examine_stocktakes_and_clouds() {
+    examine_all(FileKind::stocktake_record, internal::examine_stocktake_record);
+    internal::Stocktakes stocktakes(context_);
+    each(FileKind::stocktake_answer,
+         [&](const NamedContent& file, Exhibit& out) { stocktakes.take(file, out); });
+    internal::CloudExaminer cloud(context_);
+    if (std::ranges::count(out_, FileKind::cloud_answer, &Exhibit::kind) > 0) {
+      for (const FileKind kind : {FileKind::cloud_answer, FileKind::device_evidence})
+        each(kind, [&](const NamedContent& file, Exhibit& out) { cloud.take(file, out); });
+      cloud.verify(stocktakes);
+    }
+    std::move(stocktakes).finish(out_);
+    cloud.finish();
+  }
+
+  /// Azure's answer is also a TPM's statement about the boot.
+  void examine_virtual_tpm(const NamedContent& file, Exhibit& out) const {
+    if (evidence::kind_of(file.content) != evidence::EvidenceKind::tpm) return;
+    Exhibit tpm;
+    tpm.name = out.name;
+    internal::examine_tpm(file, context_, tpm);
+    out.findings.insert(out.findings.end(), tpm.findings.begin(), tpm.findings.end());
+  }
+
   Exhibit identify(const std::string& name) {
     Exhibit out;
     out.name = name;

@@ -18,6 +18,10 @@ namespace daymark::evidence {
 class NvidiaVerifier;
 }  // namespace daymark::evidence
 
+namespace daymark::evidence::cvm {
+class AnswerVerifier;
+}  // namespace daymark::evidence::cvm
+
 namespace daymark::geo {
 class PlaceNames;
 }  // namespace daymark::geo
@@ -71,6 +75,9 @@ struct ExamineOptions {
   /// Without these, locations are given as coordinates.
   std::shared_ptr<const geo::PlaceNames> place_names = nullptr;
   OptionFiles files = {};  // NOLINT(readability-redundant-member-init)
+  /// Verifies the answers of clouds, under the same GPU root as `reports`. If it is null, the
+  /// vendors' roots are used, even in a simulation.
+  const evidence::cvm::AnswerVerifier* cloud_verifier = nullptr;
 };
 
 struct Folder {

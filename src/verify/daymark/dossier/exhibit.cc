@@ -12,7 +12,7 @@ namespace {
 
 using report::Translated;
 
-const std::array<Translated, 28> file_titles{{phrase::gpu_report,
+const std::array<Translated, 30> file_titles{{phrase::gpu_report,
                                               phrase::reference_values,
                                               phrase::certificates,
                                               phrase::revocation_response,
@@ -39,7 +39,9 @@ const std::array<Translated, 28> file_titles{{phrase::gpu_report,
                                               phrase::secret_key,
                                               phrase::not_used,
                                               phrase::charter,
-                                              phrase::measurement_list}};
+                                              phrase::measurement_list,
+                                              phrase::cloud_answer,
+                                              phrase::collateral}};
 
 }  // namespace
 

@@ -49,6 +49,8 @@ enum class FileKind : unsigned char {
   other,
   charter,
   measurement_list,  ///< Another party's firmware measurements.
+  cloud_answer,      ///< The quote of a confidential VM, with or without GPU reports.
+  collateral,        ///< Intel's or AMD's data for verifying quotes.
 };
 
 [[nodiscard]] const report::Translated& title_of(FileKind kind);
@@ -119,6 +121,8 @@ struct Exhibit {
   bool is_date_reported = false;
   /// For written answers, the problems beside `problem`, with their details.
   std::map<Errc, std::string> other_problems = {};  // NOLINT(readability-redundant-member-init)
+  /// For a cloud's answer, "genuine", "refused" or "undecided".
+  std::string verdict = {};  // NOLINT(readability-redundant-member-init)
 };
 
 /// Uses the same text for all three languages.

@@ -14,6 +14,7 @@
 #include "daymark/inventory/firmware/measurement_list.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/challenge.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/record.h"
 #include "daymark/order/charter.h"
@@ -125,11 +126,17 @@ FileKind recognise(ByteView content) {
   if (const Kind kind = by_own_form(content)) return *kind;
   const std::string text = evidence::plain_text(content.first(std::min(content.size(), looked_at)));
   const std::string_view beginning = trimmed(text);
-  if (beginning.starts_with('{') || beginning.starts_with('[')) {
-    if (const Kind kind = by_json(evidence::plain_text(content))) return *kind;
-  } else if (const Kind kind = by_mark(beginning)) {
-    return *kind;
-  }
+  const bool is_json = beginning.starts_with('{') || beginning.starts_with('[');
+  const Kind marked = is_json ? by_json(evidence::plain_text(content)) : by_mark(beginning);
+  // A raw quote contains certificates, and any array may contain quotes.
+  const bool is_pem = beginning.starts_with("-----");
+  if (marked && marked != FileKind::other && (marked != FileKind::certificates || is_pem))
+    return *marked;
+  const stocktake::CloudFile cloud = stocktake::cloud_file_of(content);
+  if (cloud == stocktake::CloudFile::quote) return FileKind::cloud_answer;
+  if (cloud == stocktake::CloudFile::collateral && marked != FileKind::certificates)
+    return by_part(content).value_or(FileKind::collateral);
+  if (marked) return *marked;
   if (const Kind kind = by_evidence(content)) return *kind;
   return by_part(content).value_or(FileKind::other);
 }

@@ -11,6 +11,7 @@
 #include "daymark/dossier/places_internal.h"
 #include "daymark/dossier/stocktakes_internal.h"
 #include "daymark/dossier/verdicts_internal.h"
+#include "daymark/evidence/cvm/errors.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -75,7 +76,7 @@ std::vector<Translated> notes_on(const StocktakeResult& judgement, const std::st
 
 /// An answer that is left over from another stocktake contradicts nothing.
 bool is_stale(const Error& reason) {
-  return reason.code == errc::stocktake_other_challenge;
+  return reason.code == errc::stocktake_other_challenge || reason.code == errc::answer_nonce;
 }
 
 /// Invalid answers get findings of their own, which no explanation of a difference covers.

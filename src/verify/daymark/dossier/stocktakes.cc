@@ -39,6 +39,7 @@ stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge,
   out.rehearsal = context.given.simulation.has_value();
   if (context.given.ascend_roots) out.ascend_roots = &*context.given.ascend_roots;
   out.references = context.references;
+  out.cloud_verifier = context.options.cloud_verifier;
   out.reader = &context.reader;
   if (!context.answers.empty()) out.revocation = &context.answers;
   return out;
@@ -115,6 +116,13 @@ Result<StocktakeResult> judge_record(const stocktake::Record& record, const Cont
   return (*std::move(judge)).finish();
 }
 
+void add_or_postpone(const StocktakeResult& result, Context& context, Exhibit& out) {
+  for (const stocktake::ChallengeSummary& one : result.challenges)
+    context.challenges.insert(one.digest);
+  if (result.cloud_answers.empty()) return add_stocktake(result, context, out);
+  context.cloud_stocktakes.emplace_back(result, &out);
+}
+
 }  // namespace
 
 Stocktakes::Stocktakes(Context& context) : context_(context) {
@@ -124,6 +132,9 @@ Stocktakes::Stocktakes(Context& context) : context_(context) {
     const Digest digest = stocktake::digest_of_challenge(part.content);
     Stocktake& one = by_challenge_[digest];
     one.challenge = part.name;
+    one.window.from = challenge->from;
+    one.window.until = challenge->until;
+    context.challenges.insert(digest);
     stocktake::ExpectedList expected;
     const SupportingFile* const list = list_of(*challenge, context, expected);
     if (list == nullptr) continue;
@@ -144,6 +155,30 @@ void Stocktakes::take(const NamedContent& answer, Exhibit& out) {
   if (found->second.judge) found->second.judge->take(answer.name, answer.content);
 }
 
+std::optional<stocktake::CloudAnswer> Stocktakes::take(const stocktake::CloudAnswers::Files& files,
+                                                       stocktake::CloudAnswers& cloud) {
+  for (auto& [digest, one] : by_challenge_) {
+    if (!one.judge) continue;
+    stocktake::CloudAnswer out =
+        cloud.verify(files, one.window, digest, std::min(context_.options.as_of, one.window.until));
+    if (!out.nonce) continue;
+    stocktake::CloudAnswers::Files all = files;
+    for (const FileKind kind : collateral_kinds) {
+      if (one.has_collateral) break;
+      for (const SupportingFile& file : context_.all(kind))
+        all.push_back({file.name, file.content});
+    }
+    one.has_collateral = true;
+    for (const NamedContent& file : all) {
+      if (stocktake::cloud_file_of(file.content) == stocktake::CloudFile::none) continue;
+      one.answers.push_back(file.name);
+      one.judge->take(file.name, file.content);
+    }
+    return out;
+  }
+  return std::nullopt;
+}
+
 void Stocktakes::finish_one(Stocktake& stocktake, Exhibit& out) const {
   if (stocktake.answers.empty() || !stocktake.judge) {
     const Errc why =
@@ -152,7 +187,7 @@ void Stocktakes::finish_one(Stocktake& stocktake, Exhibit& out) const {
     return;
   }
   const StocktakeResult result = (*std::move(stocktake.judge)).finish();
-  add_stocktake(result, context_, out);
+  add_or_postpone(result, context_, out);
   out.command = "daymark stocktake judge " + shell_word(out.name);
   if (stocktake.answers.size() > answers_named_max) stocktake.answers = {"."};
   for (const std::string& answer : stocktake.answers)
@@ -179,7 +214,7 @@ void examine_stocktake_record(const NamedContent& file, Context& context, Exhibi
   const Result<StocktakeResult> judgement =
       record ? judge_record(*record, context) : Result<StocktakeResult>(fail(record.error()));
   if (judgement) {
-    add_stocktake(*judgement, context, out);
+    add_or_postpone(*judgement, context, out);
     name_trusted_files(*judgement, context, out);
   } else {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, judgement.error().code));

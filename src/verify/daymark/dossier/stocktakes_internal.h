@@ -2,12 +2,14 @@
 // separate files, or one record that contains them all.
 #pragma once
 
+#include <array>
 #include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "daymark/dossier/context_internal.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare.h"
 
 namespace daymark::dossier::internal {
@@ -20,6 +22,10 @@ class Stocktakes {
 
   void take(const evidence::NamedContent& answer, Exhibit& out);
 
+  /// Returns the verdict on a cloud's answer if it answers one of the challenges.
+  std::optional<stocktake::CloudAnswer> take(const stocktake::CloudAnswers::Files& files,
+                                             stocktake::CloudAnswers& cloud);
+
   /// Adds the findings to the exhibit of each challenge.
   void finish(std::vector<Exhibit>& exhibits) &&;
 
@@ -29,12 +35,40 @@ class Stocktakes {
     std::string list;
     std::optional<stocktake::InventoryComparison> judge;  ///< Empty if the list is missing.
     std::vector<std::string> answers;
+    stocktake::Challenge window;  ///< Only its times are set.
+    bool has_collateral = false;
   };
 
   void finish_one(Stocktake& stocktake, Exhibit& out) const;
 
   Context& context_;
   std::map<Digest, Stocktake> by_challenge_;
+};
+
+/// The kinds of files with which quotes are verified.
+inline constexpr std::array collateral_kinds{FileKind::collateral, FileKind::certificates};
+
+/// Examines the answers of clouds. The exhibits must stay in place until finish().
+class CloudExaminer {
+ public:
+  explicit CloudExaminer(Context& context);
+
+  /// Takes a file with a quote, or with GPU reports that may belong to one.
+  void take(const evidence::NamedContent& file, Exhibit& out);
+
+  /// Verifies each answer, and passes it to the stocktake whose challenge it answers.
+  void verify(Stocktakes& stocktakes);
+
+  /// Adds the findings. All other stocktakes must be in the history by now.
+  void finish();
+
+ private:
+  stocktake::CloudAnswer verify_alone(const stocktake::CloudAnswers::Files& files);
+
+  Context& context_;
+  stocktake::CloudAnswers cloud_;
+  std::map<std::string, Exhibit*> exhibits_;
+  std::vector<std::shared_ptr<const stocktake::CloudAnswer>> outside_stocktakes_;
 };
 
 void examine_stocktake_record(const evidence::NamedContent& file, Context& context, Exhibit& out);

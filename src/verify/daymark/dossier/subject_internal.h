@@ -33,6 +33,8 @@ class Equipment {
   /// The GPUs that the submitter named, or else all that were added, or else unnamed_accelerator.
   [[nodiscard]] Serials subject() const;
 
+  [[nodiscard]] bool is_asked(const std::string& serial) const { return asked_.contains(serial); }
+
   /// True if the submitter lists this GPU as a different model from `stated`.
   [[nodiscard]] bool is_other_model(const std::string& serial, const std::string& stated) const;
   /// True if the model that was asked about is not built on the chip in the GPU's certificate.

@@ -7,6 +7,7 @@
 #include "daymark/evidence/nvidia/erot.h"
 #include "daymark/evidence/tpm/ek_certificate.h"
 #include "daymark/inventory/stocktake/check_answer_internal.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 #include "daymark/inventory/stocktake/signed_measurements.h"
@@ -301,6 +302,36 @@ class AnswerChecker {
 };
 
 }  // namespace
+
+CheckedAnswer check_cloud_answer(const CheckContext& context, const Challenge& challenge,
+                                 const CloudAnswer& answer) {
+  // No beacon has measured it, so it fails a challenge that demands a measurement.
+  const LocationCheck location = check_location(context, challenge, {}, false);
+  CheckedAnswer out;
+  out.is_from_cloud = true;
+  out.far = location.far;
+  out.time = challenge.from;
+  out.host.file = answer.files.front();
+  out.host.accelerators = answer.verdict.gpus.size();
+  const bool is_mistimed = location.time_reason.code != Errc{};
+  out.host.reason = is_mistimed ? location.time_reason : answer.verdict.reason;
+  out.host.refused = is_mistimed || answer.verdict.verdict == Verdict::refused;
+  if (out.host.refused) return out;
+  for (const CloudGpu& gpu : answer.proved) {
+    const evidence::GenuineDevice& device = *gpu.report.device;
+    Claim& claim = out.claims.emplace_back();
+    claim.device = device.certified.device;
+    claim.serial = claim.uuid = serial_from_key(claim.device);
+    claim.model = claim.chip = first_word(device.certified.model);
+    claim.level = Level::device_attested;
+    claim.reason = {errc::stocktake_signed, no_field, 0};
+    claim.firmware = gpu.report.known;
+    claim.proof = std::make_shared<const evidence::Basis>(gpu.proof.dated(out.time));
+    claim.signer = signer_of(device);
+    claim.measurements = gpu.measurements;
+  }
+  return out;
+}
 
 CheckedAnswer check_answer(const CheckContext& context, const std::string& file, ByteView content) {
   CheckedAnswer out;

@@ -73,11 +73,17 @@ struct CheckedAnswer {
   Digest endorsement{};              ///< The SHA-256 of its TPM's certificate, or zeros.
   bool is_from_bmc = false;
   std::shared_ptr<const AnswerTiming> timing;
+  bool is_from_cloud = false;
 };
 
 /// This is thread-safe.
 [[nodiscard]] CheckedAnswer check_answer(const CheckContext& context, const std::string& file,
                                          ByteView content);
+
+/// Converts a cloud's answer to this challenge. Its claims are named by serial_from_key.
+[[nodiscard]] CheckedAnswer check_cloud_answer(const CheckContext& context,
+                                               const Challenge& challenge,
+                                               const CloudAnswer& answer);
 
 /// What the beacon receipts show about one answer.
 struct LocationCheck {

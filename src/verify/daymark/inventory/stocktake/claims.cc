@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/inventory/stocktake/answer_timing.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::stocktake {
@@ -126,7 +127,7 @@ Basis model_basis_of(const GpuResult& one) {
   if (one.reason.code == errc::stocktake_other_model ||
       one.reason.code == errc::stocktake_stated_model)
     return basis_of(one);
-  if (one.standing == GpuStatus::missing || one.standing == GpuStatus::refused)
+  if (one.standing == GpuStatus::missing || one.standing == GpuStatus::refused || one.is_from_cloud)
     return Basis::not_shown();
   const Level level = one.standing == GpuStatus::vouched ? one.level : Level::declared;
   return Basis::reported(describer_of(one), level, one.time);
@@ -211,7 +212,8 @@ void add_to_history(const StocktakeResult& result, const std::string& file,
     // beacons.
     if (!one.location && basis.shown() == 0)
       history.add(names[i], {place, file, Basis::not_shown(), time, one.is_date_proved});
-    const Digest key = one.standing == GpuStatus::twice ? Digest{} : one.device;
+    const bool lacks_serial = one.is_from_cloud && one.serial == serial_from_key(one.device);
+    const Digest key = one.standing == GpuStatus::twice || lacks_serial ? Digest{} : one.device;
     history.add(names[i], {identity, file, basis, time, one.is_date_proved, key,
                            static_cast<unsigned>(one.signer),
                            one.reason.code == errc::stocktake_replaced, site});

@@ -4,9 +4,11 @@
 #include <array>
 #include <atomic>
 #include <map>
+#include <set>
 #include <thread>
 
 #include "daymark/inventory/stocktake/claims.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -46,6 +48,32 @@ void run_on_cores(const auto& work, [[maybe_unused]] std::size_t most) {
   work();
 }
 
+/// A cloud states no serials, so its GPUs get those that their keys had in the previous result.
+/// Those that another answer already shows are removed.
+void identify_cloud_gpus(std::vector<internal::CheckedAnswer>& answers,
+                         const internal::ComparisonInput& with) {
+  std::set<Digest> keys;
+  std::set<std::string> serials;
+  for (const internal::CheckedAnswer& answer : answers) {
+    for (const internal::Claim& claim : answer.claims) {
+      if (answer.is_from_cloud || !claim.holds) continue;
+      keys.insert(claim.device);
+      serials.insert(claim.serial);
+    }
+  }
+  for (internal::CheckedAnswer& answer : answers) {
+    if (!answer.is_from_cloud) continue;
+    for (internal::Claim& claim : answer.claims) {
+      const std::string* const earlier = with.history.earlier_serial_of(claim);
+      if (earlier != nullptr && !earlier->empty() && with.listed.rows_of(claim.serial).empty())
+        claim.serial = *earlier;
+    }
+    std::erase_if(answer.claims, [&](const internal::Claim& claim) {
+      return !keys.insert(claim.device).second || serials.contains(claim.serial);
+    });
+  }
+}
+
 }  // namespace
 
 struct InventoryComparison::State {
@@ -60,6 +88,7 @@ struct InventoryComparison::State {
   MeasurementPool measurements;
   std::map<std::string, ComputeResult> compute_by_host;
   std::map<Digest, std::string> host_of_task;
+  std::optional<CloudAnswers> cloud;
   StocktakeResult out;
 
   void add_challenge(const Challenge& challenge, const Digest& digest, const ExpectedList& list) {
@@ -98,6 +127,19 @@ struct InventoryComparison::State {
     }
   }
 
+  void check_cloud_files(const CloudAnswers::Files& files) {
+    CloudAnswer answer;
+    const Challenge* challenge = &context.challenges.front().challenge;
+    for (const internal::IssuedChallenge& issued : context.challenges) {
+      challenge = &issued.challenge;
+      answer = cloud->verify(files, issued.challenge, issued.digest, context.as_of);
+      if (answer.nonce) break;
+    }
+    if (answer.verdict.verdict != evidence::Verdict::undecided)
+      checked_answers.push_back(internal::check_cloud_answer(context, *challenge, answer));
+    out.cloud_answers.push_back(std::make_shared<const CloudAnswer>(std::move(answer)));
+  }
+
   Result<void> take_compute_result(ByteView file) {
     DAYMARK_TRY(const ComputeResult result, parse_compute_result(file));
     const auto issued =
@@ -127,7 +169,8 @@ std::size_t count_of(const StocktakeResult& result, GpuStatus status) {
 
 bool is_complete(const StocktakeResult& result) {
   return count_of(result, GpuStatus::present) == result.accelerators.size() &&
-         std::ranges::none_of(result.hosts, &HostResult::refused);
+         std::ranges::none_of(result.hosts, &HostResult::refused) &&
+         std::ranges::all_of(result.cloud_answers, &CloudAnswer::is_genuine);
 }
 
 Result<void> check_list(const Challenge& challenge, const ExpectedList& expected) {
@@ -150,6 +193,7 @@ InventoryComparison::InventoryComparison(const Challenge& challenge, const Diges
     auto key = evidence::TpmKey::parse(encoded);
     if (key) state.context.tpms.push_back({*std::move(key), encoded});
   }
+  state.cloud.emplace(options);
   state.before = options.before;
   state.reader = options.reader;
   if (options.reader != nullptr) state.context.now = options.reader->query.now;
@@ -194,6 +238,10 @@ void InventoryComparison::take(const std::string& file, ByteView content) {
     rejected.reason = taken.error();
     return;
   }
+  // A file that is named as an answer must not pass as collateral.
+  const bool is_hosts = is_answer_file(content) ||
+                        (file.ends_with(".answer") && cloud_file_of(content) != CloudFile::quote);
+  if (!is_hosts && state.cloud->add(file, content)) return;
   state.waiting.push_back({file, {content.begin(), content.end()}});
   state.waiting_bytes += content.size();
   const bool is_enough = state.waiting.size() >= waiting_answers_max;
@@ -206,6 +254,9 @@ StocktakeResult InventoryComparison::finish() && {
   const internal::ComparisonInput with{
       internal::ListIndex(std::move(state.expected), state.context.challenges),
       internal::PreviousResult(state.before)};
+  for (const CloudAnswers::Files& files : state.cloud->answers())
+    state.check_cloud_files(files);
+  if (!state.out.cloud_answers.empty()) identify_cloud_gpus(state.checked_answers, with);
   internal::compare_with_list(std::move(state.checked_answers), with, state.out);
   if (state.reader != nullptr) apply_reader_choices(*state.reader, state.out);
   for (const auto& [host, result] : state.compute_by_host)

@@ -8,6 +8,7 @@
 //
 // The steps are in these files, in this order:
 //   check_answer.cc     verifies one answer, with check_location.cc for its beacon receipts
+//   cloud_answers.cc    verifies the answers of GPU clouds, once all collateral has been read
 //   merge_answers.cc    merges repeated answers from the same host
 //   find_duplicates.cc  finds a key, serial, chassis or TPM that is in two locations
 //   compare_list.cc     compares each GPU with the list and with the previous result
@@ -34,6 +35,10 @@ namespace daymark::evidence {
 class AscendRoots;
 class Basis;
 }  // namespace daymark::evidence
+
+namespace daymark::evidence::cvm {
+class AnswerVerifier;
+}  // namespace daymark::evidence::cvm
 
 namespace daymark::locate {
 struct Location;
@@ -68,6 +73,7 @@ enum class Signer : unsigned char {
 };
 
 struct AnswerTiming;
+struct CloudAnswer;
 struct ComputeResult;
 struct ReaderChoices;
 struct SignedMeasurements;
@@ -111,6 +117,7 @@ struct GpuResult {
   /// The region of its own host. Null if that was not measured, or the reader did not ask for it.
   std::shared_ptr<const locate::Location> location = nullptr;
   bool is_date_proved = false;  ///< By a beacon or a challenge that the reader trusts.
+  bool is_from_cloud = false;   ///< True if only a cloud's answer shows it.
 };
 
 /// The result for one host's answer as a whole.
@@ -160,6 +167,7 @@ struct StocktakeResult {
   std::vector<std::shared_ptr<const ComputeResult>> compute = {};
   bool has_zone = false;  ///< True if the reader asked about countries or another zone.
   std::vector<std::string> mappings = {};  ///< ExpectedList::mapping of each list that has one.
+  std::vector<std::shared_ptr<const CloudAnswer>> cloud_answers = {};  ///< Sorted by file.
 };
 
 [[nodiscard]] std::size_t count_of(const StocktakeResult& result, GpuStatus status);
@@ -192,6 +200,9 @@ struct CompareOptions {
   const evidence::AscendRoots* ascend_roots = nullptr;
   /// Without it, nothing is trusted and no region is computed. It must outlive the comparison.
   const ReaderChoices* reader = nullptr;
+  /// Verifies the answers of clouds, under the same GPU root as `reports`. If it is null, the
+  /// vendors' roots are used, even in a simulation.
+  const evidence::cvm::AnswerVerifier* cloud_verifier = nullptr;
   // NOLINTEND(readability-redundant-member-init)
 };
 
@@ -216,8 +227,8 @@ class InventoryComparison {
   [[nodiscard]] Result<void> add(const Challenge& challenge, const Digest& digest,
                                  const ExpectedList& expected);
 
-  /// Takes an answer or a compute result. An invalid one is not an error. It is reported in the
-  /// result.
+  /// Takes a host's or cloud's answer, collateral or a compute result. An invalid one is not an
+  /// error. It is reported in the result.
   void take(const std::string& file, ByteView content);
 
   [[nodiscard]] StocktakeResult finish() &&;

@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/models.h"
@@ -42,7 +43,8 @@ class StatusClassifier {
     out_.model = claim_.model;
     out_.hall = host_.hall;
     out_.host = host_.host;
-    out_.uuid = claim_.uuid;
+    out_.is_from_cloud = shown.answer->is_from_cloud;
+    if (!out_.is_from_cloud) out_.uuid = claim_.uuid;
     out_.level = claim_.level;
     out_.device = claim_.device;
     out_.chip = claim_.chip;
@@ -110,7 +112,7 @@ class StatusClassifier {
 
   bool is_moved() {
     const std::string* const earlier = with_.history.earlier_serial_of(claim_);
-    if (earlier != nullptr && !may_be_same(*earlier, claim_.serial)) {
+    if (earlier != nullptr && !out_.is_from_cloud && !may_be_same(*earlier, claim_.serial)) {
       say(GpuStatus::moved, errc::stocktake_relabelled, *earlier);
       return true;
     }
@@ -236,7 +238,7 @@ PreviousResult::PreviousResult(const StocktakeResult* before) : keys_(current_ti
     if (!was_there) continue;
     if (!one.serial.empty() && serials_.try_emplace(one.serial, &one).second)
       ++host_sizes_[one.host];
-    if (one.device != Digest{})
+    if (one.device != Digest{} && one.serial != serial_from_key(one.device))
       keys_.add(one.serial, key_observation(previous_time, one.device, one.signer));
   }
 }

@@ -7,6 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_input.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -26,6 +27,8 @@ constexpr std::size_t first_bytes = 64;
 struct AnswerPath {
   std::string path;
   std::string name;  ///< Relative to the given directory, because records go to third parties.
+  CloudFile cloud = CloudFile::none;
+  bool is_named = false;  ///< False if it was found in a directory.
 };
 
 /// The input files, sorted by kind.
@@ -47,14 +50,41 @@ bool is_answer_at(const fs::path& path) {
   return first && is_answer_or_result(*first) && path.extension() != ".part";
 }
 
+CloudFile cloud_file_at(const fs::path& path) {
+  std::error_code ignored;
+  if (path.extension() == ".part" || fs::file_size(path, ignored) > evidence::evidence_file_max ||
+      is_stocktake_file(path.string()))
+    return CloudFile::none;
+  const CloudFile out = cloud_file_of(
+      read_beginning(path.string(), evidence::evidence_file_max).value_or(FileBytes()));
+  return out != CloudFile::quote && path.extension() == answer_extension ? CloudFile::none : out;
+}
+
+std::unexpected<Failure> refuse_other_file(const std::string& file) {
+  return refuse(errc::usage_wrong, file,
+                "This file is not a stocktake challenge, answer or record.");
+}
+
+/// Collateral and separate GPU reports belong to a stocktake only if it has a quote.
+Outcome<void> remove_unused_cloud_files(std::vector<AnswerPath>& answers) {
+  if (std::ranges::count(answers, CloudFile::quote, &AnswerPath::cloud) > 0) return {};
+  for (const AnswerPath& one : answers)
+    if (one.is_named && one.cloud != CloudFile::none) return refuse_other_file(one.path);
+  std::erase_if(answers, [](const AnswerPath& one) { return one.cloud != CloudFile::none; });
+  return {};
+}
+
 Outcome<void> sort_directory(const std::string& directory, SortedFiles& out) {
   std::error_code error;
   std::vector<AnswerPath> found;
   for (fs::recursive_directory_iterator at(directory, error), end; !error && at != end;
        at.increment(error)) {
     std::error_code ignored;
-    if (!at->is_regular_file(ignored) || !is_answer_at(at->path())) continue;
-    found.push_back({at->path().string(), at->path().lexically_relative(directory).string()});
+    if (!at->is_regular_file(ignored)) continue;
+    const CloudFile cloud = cloud_file_at(at->path());
+    if (cloud == CloudFile::none && !is_answer_at(at->path())) continue;
+    found.push_back(
+        {at->path().string(), at->path().lexically_relative(directory).string(), cloud});
   }
   if (error) return refuse(errc::file_not_read, directory, error.message());
   std::ranges::sort(found, {}, &AnswerPath::name);
@@ -70,13 +100,14 @@ Outcome<void> sort_file(const std::string& file, SortedFiles& out) {
     out.challenges.push_back(file);
   } else if (is_record_file(first)) {
     out.records.push_back(file);
-  } else if (is_answer_or_result(first) || file.ends_with(answer_extension)) {
-    out.answers.push_back({file, fs::path(file).filename().string()});
+  } else if (const CloudFile cloud = cloud_file_at(file); cloud != CloudFile::none ||
+                                                          is_answer_or_result(first) ||
+                                                          file.ends_with(answer_extension)) {
+    out.answers.push_back({file, fs::path(file).filename().string(), cloud, true});
+  } else if (is_expected_file(first)) {
+    return refuse(errc::usage_wrong, file, "This is an auditor's list. Give it with --list.");
   } else {
-    const bool is_list = is_expected_file(first);
-    return refuse(errc::usage_wrong, file,
-                  is_list ? "This is an auditor's list. Give it with --list."
-                          : "This file is not a stocktake challenge, answer or record.");
+    return refuse_other_file(file);
   }
   return {};
 }
@@ -145,6 +176,7 @@ Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
   SortedFiles sorted;
   for (const std::string& file : files)
     DAYMARK_CHECK(sort_file(file, sorted));
+  DAYMARK_CHECK(remove_unused_cloud_files(sorted.answers));
   DAYMARK_CHECK(check_sorted(sorted));
   if (!sorted.records.empty()) {
     const std::string& file = sorted.records.front();
@@ -161,7 +193,9 @@ Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
       [answers = std::move(sorted.answers)](const StocktakeInput::Visitor& visit) -> Outcome<void> {
     for (const AnswerPath& one : answers) {
       // An oversized file is rejected as an answer, and does not stop the comparison.
-      DAYMARK_TRY(const FileBytes content, read_beginning(one.path, answer_size_max + 1));
+      const std::size_t limit =
+          one.cloud == CloudFile::none ? answer_size_max : evidence::evidence_file_max;
+      DAYMARK_TRY(const FileBytes content, read_beginning(one.path, limit + 1));
       DAYMARK_CHECK(visit(printable_name(one.name), content));
     }
     return {};

@@ -6,6 +6,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/time.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/place_summary_internal.h"
@@ -85,6 +86,16 @@ ordered_json host_json(const HostResult& one, Language language) {
           {"tpm_certificate", one.tpm_certificate == Errc{}
                                   ? ordered_json(nullptr)
                                   : reason_json({one.tpm_certificate, no_field, 0}, language)}};
+}
+
+ordered_json cloud_json(const CloudAnswer& one, Language language) {
+  const evidence::cvm::AnswerVerdict& verdict = one.verdict;
+  return {
+      {"files", one.files},
+      {"verdict", evidence::name_of(verdict.verdict)},
+      {"reason", reason_json(verdict.reason, language)},
+      {"as_of", to_rfc3339(verdict.as_of)},
+      {"answer", ordered_json::parse(evidence::cvm::to_json(verdict), nullptr, false)["answer"]}};
 }
 
 ordered_json challenge_json(const ChallengeSummary& one) {
@@ -179,6 +190,8 @@ std::string to_json(const StocktakeResult& result, Language language) {
     if (const auto parsed = daymark::internal::parse_json(mapping))
       head["mappings"].push_back(ordered_json(*parsed));
   }
+  for (const auto& one : result.cloud_answers)
+    head["cloud_answers"].push_back(cloud_json(*one, language));
   std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);
   out.resize(out.rfind('\n'));  // Remove the closing brace.
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };

@@ -6,6 +6,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
@@ -122,6 +123,8 @@ std::string summary_of(const StocktakeResult& result, Language language) {
   const auto passed =
       std::ranges::count_if(result.compute, [](const auto& one) { return one->chips_shown > 0; });
   if (passed > 0) out += phrase::compute_summary.format(language, passed);
+  const auto failed = std::ranges::count(result.cloud_answers, false, &CloudAnswer::is_genuine);
+  if (failed > 0) out += phrase::cloud_summary.format(language, failed);
   if (result.skipped_rows > 0) out += phrase::skipped_text.format(language, result.skipped_rows);
   const std::size_t unexpected = count_of(result, GpuStatus::unexpected);
   return unexpected == 0 ? out : out + phrase::unexpected_text.format(language, unexpected);

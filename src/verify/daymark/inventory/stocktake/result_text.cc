@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/text_table.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
@@ -26,7 +27,9 @@ class ResultText {
     std::string out = result_.title.empty() ? "" : result_.title + ": ";
     out += summary_of(result_, language_) + "\n";
     if (result_.rehearsal) out += rehearsal_words(result_, language_) + "\n";
-    out += attention() + refused_answers() + compute() + "\n" +
+    out += attention() + refused_answers() +
+           section(phrase::cloud_title, cloud_paragraphs(result_.cloud_answers, language_)) +
+           section(phrase::compute_title, compute_sentences(result_, language_)) + "\n" +
            phrase::text_limits_title.format(language_) + "\n";
     for (const std::string& limit : limits_of(result_, language_))
       out += "  " + limit + "\n";
@@ -82,11 +85,12 @@ class ResultText {
     return out + ": " + reason_words(one.reason, one.words, language_) + "\n";
   }
 
-  [[nodiscard]] std::string compute() const {
+  [[nodiscard]] std::string section(const Phrase& title,
+                                    const std::vector<std::string>& paragraphs) const {
     std::string out;
-    for (const std::string& line : compute_sentences(result_, language_))
+    for (const std::string& line : paragraphs)
       out += "  " + line + "\n";
-    return out.empty() ? out : "\n" + phrase::compute_title.format(language_) + "\n" + out;
+    return out.empty() ? out : "\n" + title.format(language_) + "\n" + out;
   }
 
   /// This includes the answers from which no GPU could be read.
