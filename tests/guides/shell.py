@@ -20,7 +20,8 @@ class Shell:
         """`launcher` is a command that starts bash, and `name` distinguishes the shells that share a scratch directory."""
         self.scratch, self.home, self.name, self.steps, self.status = scratch, scratch / "home", name, 0, 0
         self.home.mkdir(exist_ok=True)
-        environment = {name: value for name, value in os.environ.items() if not name.startswith(("DAYMARK_", "LC_"))}
+        environment = {name: value for name, value in os.environ.items()
+                       if name == "DAYMARK_VECTORS" or not name.startswith(("DAYMARK_", "LC_"))}
         environment |= {"HOME": str(self.home), "PATH": f"{program_directory}:{os.environ['PATH']}", "LANG": "C.UTF-8",
                         "GUIDE_SOURCE": str(ROOT), "GUIDE_BUILD": str(program_directory.parents[1]), "GUIDE_SCRATCH": str(scratch)}
         self.bash = subprocess.Popen([*launcher, "bash"], stdin=subprocess.PIPE, stdout=subprocess.PIPE, text=True, cwd=self.home, env=environment)
