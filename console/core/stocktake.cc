@@ -15,6 +15,7 @@
 #include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/inventory/stocktake/answer.h"
+#include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_input.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
@@ -102,8 +103,9 @@ Outcome<Json> stocktake_file_kind(Session& /*session*/, Question& question) {
     return kind_if_valid("list", stocktake::parse_expected(content));
   if (stocktake::is_record_file(content))
     return kind_if_valid("record", stocktake::parse_record(content));
-  const bool is_answer =
-      stocktake::is_answer_file(content) || stocktake::is_compute_result_file(content);
+  const bool is_answer = stocktake::is_answer_file(content) ||
+                         stocktake::is_compute_result_file(content) ||
+                         stocktake::cloud_file_of(content) != stocktake::CloudFile::none;
   return Json(is_answer || file.name.ends_with(".answer") ? "answer" : "other");
 }
 
@@ -142,8 +144,10 @@ struct GivenStocktake {
       DAYMARK_CHECK(stocktake::load_challenge(file, options.lists, std::cref(*this), out));
     out.each_answer = [this](const stocktake::StocktakeInput::Visitor& visit) -> Outcome<void> {
       for (const std::string& name : answers) {
-        const ByteView content =
-            contents.at(name) | std::views::take(stocktake::answer_size_max + 1);
+        ByteView content = contents.at(name);
+        if (content.size() > stocktake::answer_size_max &&
+            stocktake::cloud_file_of(content) == stocktake::CloudFile::none)
+          content = content.first(stocktake::answer_size_max + 1);
         DAYMARK_CHECK(visit(stocktake::printable_name(name), content));
       }
       return {};

@@ -4,11 +4,12 @@ import { execFileSync, spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { test, type TestContext } from 'node:test';
 import { AuditFolder, encoded, workbook } from '../../test/audit';
 import { newCore, remadeDossier } from '../../test/core';
 import { program, source } from '../../test/paths';
+import { recordings, skip } from '../../test/recordings';
 import { type Bytes, fromHex } from '../base/bytes';
 import { decode, type Item } from '../base/cbor';
 import { hour, sleep } from '../base/time';
@@ -336,4 +337,19 @@ test('stocktake: the module verifies RSA certificates, and names an algorithm th
   assert.deepEqual(audit.judge([...files, 's.list'], options), {
     missingAlgorithm: 'ED25519, /CN=ca',
   });
+});
+
+test("attestation: a cloud's answer in a stocktake and a dossier", { skip }, () => {
+  const audit = new Audit();
+  audit.write('list.csv', 'Serial,Model\n1650000000001,H20\n');
+  audit.create('list.csv');
+  audit.write('intel.json', readFileSync(`${recordings}/intel/90c06f000000-2026-06-08.json`));
+  audit.write('near.json', readFileSync(`${recordings}/gpu/near.json`));
+  assert.match(
+    remadeDossier(audit, '--form cac-h20 --as-of 2026-06-15T12:00:00Z'),
+    /8 distinct GPUs/,
+  );
+  const result = audit.agree(['s.challenge', 'intel.json', 'near.json']);
+  assert.match(result, /"cloud_answers"/);
+  assert.equal(ask('stocktakeFileKind', ['result.json', Buffer.from(result)]), 'other');
 });

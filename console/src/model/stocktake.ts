@@ -41,6 +41,15 @@ const judgement = object({
     }),
   ),
   hosts: list(object({ file: text, refused: flag, reason })),
+  cloud_answers: optional(
+    list(
+      object({
+        files: list(text),
+        verdict: oneOf(['genuine', 'undecided', 'refused'] as const),
+        reason,
+      }),
+    ),
+  ),
 });
 
 export type Judgement = ReturnType<typeof judgement> & {

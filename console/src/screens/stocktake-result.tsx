@@ -130,6 +130,11 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
             );
           })}
         </p>
+        {of.cloud_answers?.map(({ files, verdict, reason }, i) => (
+          <p key={i}>
+            <bdi>{files.join(', ')}</bdi> · {say(`evidence.${verdict}`)} · {reason.text}
+          </p>
+        ))}
         {[...marks].map(([by, basis]) => basis && <BasisLine key={by} {...basis} />)}
       </Headline>
       {children}
