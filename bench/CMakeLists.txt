@@ -16,6 +16,8 @@ endfunction()
 
 daymark_bench(evidence evidence)
 target_link_libraries(bench_evidence PRIVATE OpenSSL::Crypto)
+daymark_bench(tdx evidence_cvm)
+target_link_libraries(bench_tdx PRIVATE OpenSSL::Crypto)
 daymark_bench(tpm evidence)
 target_link_libraries(bench_tpm PRIVATE OpenSSL::Crypto)
 daymark_bench(stocktake inventory_stocktake device os)
