@@ -38,6 +38,7 @@ struct EvidenceOptions {
   std::string policy;
   std::string key;
   std::string rim_key;
+  std::string empty_option;  ///< A check that was requested with an empty value.
   bool ear = false;
   bool ear_draft = false;
 };
@@ -136,12 +137,14 @@ class VerdictPrinter {
       for (const evidence::EvidenceVerdict& item : std::exchange(answer.items, {})) {
         // The text of a quote is printed with its VM.
         const bool is_quote = !answer.vms.empty() && answer.device_reports == 0;
+        if (is_quote && !session_.json()) continue;
         session_.print_text(
             (printed_++ == 0 ? "{\"items\": [" : ",") + evidence::to_json({&item, 1}),
-            is_quote ? "" : evidence::to_text(item, session_.language()));
+            evidence::to_text(item, session_.language()));
       }
     }
     all_.add(std::move(answer));
+    all_.require_quotes_for_all();
   }
 
   void finish() const {
@@ -201,6 +204,9 @@ struct FileVerifier {
   [[nodiscard]] Outcome<AnswerVerdict> verify_together(
       std::span<const evidence::NamedContent> files) const {
     auto out = verifier.verify(files, asked.question, asked.collateral);
+    // Released scripts may pass an empty value for other evidence, so they only get a warning.
+    if (out && !out->vms.empty() && !options.empty_option.empty())
+      return refuse(errc::usage_wrong, options.empty_option, "Give it a value, or leave it out.");
     if (out || out.error().error.code != errc::challenge_report) return out;
     return refuse(
         errc::usage_wrong, "--nonce",
@@ -284,6 +290,8 @@ Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& ses
   DAYMARK_TRY(asked.collateral, evidence::cvm::read_collateral(options.collateral));
   for (const std::string& file : asked.collateral.skipped_files)
     session.log("Skipped " + sanitise(file) + ", because it cannot be read as collateral.");
+  if (!options.empty_option.empty())
+    session.log(options.empty_option + " is empty, so it checks nothing.");
   const FileVerifier files{options, verifier, asked};
   DAYMARK_TRY(const VerdictPrinter printer, files.verify_all(session));
   if (options.ear) {
@@ -303,6 +311,39 @@ Outcome<Exit> explain(const std::string& file, const Session& session) {
   return Exit::success;
 }
 
+void add_trust_options(CLI::App& command, EvidenceOptions& options) {
+  command
+      .add_option("--collateral", options.collateral,
+                  "File or directory with collateral from Intel, AMD or NVIDIA, as `evidence "
+                  "fetch` writes it; repeatable")
+      ->allow_extra_args(false);
+  command.add_option("--chain", options.chain, "Certificate chain (PEM, leaf first)");
+  command.add_option("--ascend-root", options.ascend_root,
+                     "Root and intermediate certificates to trust for Ascend quotes (PEM or DER)");
+  command.add_option("--rim", options.references,
+                     "Reference values (SWID XML, or signed CoRIM); repeatable");
+  command.add_option("--key", options.key,
+                     "Public key of the signer of the attestation token or governor's attestation "
+                     "(PEM, JWK or JWK Set)");
+  command.add_option("--rim-key", options.rim_key, "Public key of the CoRIM's signer (PEM or JWK)");
+  command.add_option("--ocsp", options.answers,
+                     "OCSP revocation response (DER or base64); repeatable");
+  command.add_option("--ocsp-nonce", options.ocsp_nonce,
+                     "The nonce that was sent in the OCSP requests (hexadecimal)");
+  command.add_option("--nonce", options.nonce,
+                     "The nonce that you sent to the device as a challenge (hexadecimal)");
+  command.add_option(
+      "--as-of", options.as_of,
+      "Check the validity of certificates, OCSP responses and signers at this time (RFC 3339)");
+  command.add_option("--policy", options.policy, "Policy file that lists what you accept (JSON)");
+}
+
+std::string find_empty_option(const CLI::App& command) {
+  for (const char* const name : {"--nonce", "--policy"})
+    if (command.count(name) != 0 && command.get_option(name)->results().back().empty()) return name;
+  return {};
+}
+
 void add_verify(CLI::App& family, Session& session) {
   auto options = std::make_shared<EvidenceOptions>();
   CLI::App* command =
@@ -320,29 +361,7 @@ void add_verify(CLI::App& family, Session& session) {
                    "Kind of evidence: nvidia, ascend, tpm, host, token or governor (default: "
                    "detected from the file)")
       ->check(CLI::IsMember({"nvidia", "ascend", "tpm", "host", "token", "governor"}));
-  command->add_option("--collateral", options->collateral,
-                      "File or directory with collateral from Intel, AMD or NVIDIA, as `evidence "
-                      "fetch` writes it; repeatable");
-  command->add_option("--chain", options->chain, "Certificate chain (PEM, leaf first)");
-  command->add_option("--ascend-root", options->ascend_root,
-                      "Root and intermediate certificates to trust for Ascend quotes (PEM or DER)");
-  command->add_option("--rim", options->references,
-                      "Reference values (SWID XML, or signed CoRIM); repeatable");
-  command->add_option("--key", options->key,
-                      "Public key of the signer of the attestation token or governor's attestation "
-                      "(PEM, JWK or JWK Set)");
-  command->add_option("--rim-key", options->rim_key,
-                      "Public key of the CoRIM's signer (PEM or JWK)");
-  command->add_option("--ocsp", options->answers,
-                      "OCSP revocation response (DER or base64); repeatable");
-  command->add_option("--ocsp-nonce", options->ocsp_nonce,
-                      "The nonce that was sent in the OCSP requests (hexadecimal)");
-  command->add_option("--nonce", options->nonce,
-                      "The nonce that you sent to the device as a challenge (hexadecimal)");
-  command->add_option(
-      "--as-of", options->as_of,
-      "Check the validity of certificates, OCSP responses and signers at this time (RFC 3339)");
-  command->add_option("--policy", options->policy, "Policy file that lists what you accept (JSON)");
+  add_trust_options(*command, *options);
   add_tpm_options(*command, options->tpm);
   add_governor_options(*command, options->governor);
   CLI::Option* const ear =
@@ -355,7 +374,10 @@ void add_verify(CLI::App& family, Session& session) {
   command->footer(
       "Example: daymark evidence verify report.hex --chain chain.pem --rim driver.xml "
       "--rim vbios.xml --as-of 2025-08-21T12:00:00Z");
-  session.on_run(*command, [options, &session] { return verify_evidence(*options, session); });
+  session.on_run(*command, [command, options, &session] {
+    options->empty_option = find_empty_option(*command);
+    return verify_evidence(*options, session);
+  });
 }
 
 void add_explain(CLI::App& family, Session& session) {

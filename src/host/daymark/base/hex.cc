@@ -8,11 +8,19 @@ namespace {
 
 constexpr std::string_view digits = "0123456789abcdef";
 
+/// The value of each character, or -1.
+constexpr auto nibbles = [] {
+  std::array<int, 256> out{};
+  out.fill(-1);
+  for (std::size_t i = 0; i < digits.size(); ++i) {
+    out[static_cast<Byte>(digits[i])] = static_cast<int>(i);
+    out[static_cast<Byte>("0123456789ABCDEF"[i])] = static_cast<int>(i);
+  }
+  return out;
+}();
+
 int nibble(char c) {
-  if (c >= '0' && c <= '9') return c - '0';
-  if (c >= 'a' && c <= 'f') return c - 'a' + 10;
-  if (c >= 'A' && c <= 'F') return c - 'A' + 10;
-  return -1;
+  return nibbles[static_cast<Byte>(c)];
 }
 
 }  // namespace

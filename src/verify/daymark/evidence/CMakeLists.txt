@@ -36,6 +36,9 @@ daymark_library(evidence
   PRIVATE_DEPENDS OpenSSL::Crypto PkgConfig::XML2 fmt::fmt nlohmann_json::nlohmann_json
   TEST_DEPENDS daymark_conformance OpenSSL::Crypto fmt::fmt nlohmann_json::nlohmann_json)
 
+# Reading Intel's collateral is the largest cost of a TDX quote after its signatures.
+set_source_files_properties(json_tree.cc PROPERTIES COMPILE_OPTIONS $<$<NOT:$<CONFIG:Debug>>:-O3> SKIP_PRECOMPILE_HEADERS ON)
+
 # Counts every allocation, so it is a program of its own. Sanitizers have allocators of their own, and a release
 # build initialises OpenSSL before main() could replace its allocator.
 if(DAYMARK_DEVELOPER AND NOT DAYMARK_SANITIZE AND NOT DAYMARK_PORTABLE)

@@ -25,6 +25,8 @@ bool holds_report(const JsonValue& value) {
   constexpr std::size_t size_min = 128;
   constexpr Byte get_measurements = 0xE0;
   const bool is_named = value.key == "evidence" || value.key == "SignedMeasurements";
+  if (value.is_damaged_json_with("evidence") || value.is_damaged_json_with("evidence_list"))
+    return true;
   const auto bytes = value.bytes();
   if (is_named) return bytes || value.kind == JsonValue::Kind::string;
   if (!bytes || bytes->size() < size_min || bytes->front() < 0x10 || bytes->front() > 0x12)

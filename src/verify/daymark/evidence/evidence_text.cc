@@ -8,11 +8,8 @@ namespace daymark::evidence {
 namespace {
 
 std::string without_white_space(std::string_view text) {
-  std::string out;
-  out.reserve(text.size());
-  for (const char c : text) {
-    if (c != ' ' && c != '\t' && c != '\r' && c != '\n') out += c;
-  }
+  std::string out(text);
+  std::erase_if(out, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
   return out;
 }
 
@@ -25,7 +22,9 @@ std::string plain_text(ByteView content) {
   const std::optional<std::endian> order = utf16_byte_order(text);
   if (!order) return std::string(text);
   // A binary value, such as a PCR, can begin like a byte order mark.
-  for (std::size_t at = 2; at + 1 < text.size(); at += 2)
+  const char32_t first = text.size() > 3 ? utf16_unit(text, 2, *order) : 0;
+  const bool is_json = first == '{' || first == '[';
+  for (std::size_t at = 2; !is_json && at + 1 < text.size(); at += 2)
     if (utf16_unit(text, at, *order) > 0xFF) return std::string(text);
   return from_utf16(text.substr(2), *order);
 }

@@ -67,6 +67,8 @@ class JsonTree::Builder {
   Builder(JsonTree& tree, std::size_t depth) : tree_(tree), depth_(depth) {}
 
   std::optional<JsonValue> build(std::string_view text) {
+    // The parser would take a zero byte for the end.
+    if (text.contains('\0')) return std::nullopt;
     const TrackingIterator begin{std::to_address(text.begin()), &position_};
     const TrackingIterator end{std::to_address(text.end()), &position_};
     if (!nlohmann::json::sax_parse(begin, end, this)) return std::nullopt;
@@ -185,6 +187,10 @@ Result<JsonTree> JsonTree::parse(std::string_view text) {
   return out;
 }
 
+bool JsonValue::is_damaged_json_with(std::string_view name) const {
+  return opens_json(text) && text.contains('"' + std::string(name) + '"');
+}
+
 const JsonValue* JsonValue::find(std::string_view name) const {
   const auto found = std::ranges::find(children, name, &JsonValue::key);
   return found == children.end() ? nullptr : &*found;
@@ -198,7 +204,7 @@ const JsonValue& JsonValue::operator[](std::string_view name) const {
 
 std::optional<std::vector<Byte>> JsonValue::bytes() const {
   if (kind == Kind::array && children.size() == 2 && children[0].text.starts_with("application/"))
-    return children[1].bytes();
+    return children[1].kind == Kind::string ? children[1].bytes() : std::nullopt;
   if (kind == Kind::bytes || text.contains("-----BEGIN"))
     return std::vector<Byte>(text.begin(), text.end());
   if (kind != Kind::string) return std::nullopt;
@@ -206,6 +212,18 @@ std::optional<std::vector<Byte>> JsonValue::bytes() const {
   if (!out) out = from_any_hex(text);
   if (!out) out = from_any_base64(text);
   return out ? std::optional(*std::move(out)) : std::nullopt;
+}
+
+std::string without_json_space(std::string_view text) {
+  std::string out;
+  bool is_in_string = false;
+  bool is_escaped = false;
+  for (const char c : text) {
+    if (is_in_string || !std::string_view(" \t\r\n").contains(c)) out += c;
+    if (c == '"' && !is_escaped) is_in_string = !is_in_string;
+    is_escaped = c == '\\' && !is_escaped;
+  }
+  return out;
 }
 
 bool opens_json(std::string_view text) {

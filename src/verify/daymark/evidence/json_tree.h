@@ -34,6 +34,9 @@ struct JsonValue {
   /// Returns an empty value of the kind `other` if there is no such member.
   [[nodiscard]] const JsonValue& operator[](std::string_view name) const;
 
+  /// Whether this is a string with JSON that is cut off or damaged, and that has such a member.
+  [[nodiscard]] bool is_damaged_json_with(std::string_view name) const;
+
   /// Decodes hexadecimal, base64, a list of bytes, or a pair of a media type and base64
   /// (draft-ietf-rats-msg-wrap). PEM text is returned as it is.
   [[nodiscard]] std::optional<std::vector<Byte>> bytes() const;
@@ -65,6 +68,9 @@ class JsonTree {
   std::size_t inner_bytes_left_ = 0;
   bool exceeds_limit_ = false;
 };
+
+/// Undoes the indentation of JSON text.
+[[nodiscard]] std::string without_json_space(std::string_view text);
 
 /// Whether the first character after any white space opens an object or array.
 [[nodiscard]] bool opens_json(std::string_view text);

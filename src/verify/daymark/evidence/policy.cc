@@ -147,6 +147,7 @@ Outcome<EvidencePolicy> read_policy_members(std::string_view text) {
     DAYMARK_TRY(const bool is_setting, read_vm_setting(name, list, out.vm));
     if (is_setting) continue;
     DAYMARK_TRY(const std::vector<JsonNode> items, list.items(policy_entries_max));
+    if (name == "vm_images" && items.empty()) return list.invalid("is empty");
     for (const JsonNode& item : items)
       DAYMARK_CHECK(read_policy_item(name, item, out));
   }

@@ -7,6 +7,7 @@
 #include "daymark/evidence/cvm/binding.h"
 #include "daymark/evidence/cvm/errors.h"
 #include "daymark/evidence/evidence_json.h"
+#include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/nvidia/spdm_report.h"
 #include "daymark/evidence/tpm/tpm_policy_internal.h"
 
@@ -32,12 +33,46 @@ std::optional<Nonce> nonce_answered_by(const DeviceReport& device) {
   return Nonce(report->requester_nonce.begin(), report->requester_nonce.end());
 }
 
+/// A report begins with the version of SPDM and a request code. One with a changed byte is refused.
+bool may_be_spdm(ByteView report) {
+  return report.size() > 1 &&
+         ((report[0] >= 0x10 && report[0] <= 0x14) || report[1] == 0xE0 || report[1] == 0x84);
+}
+
+/// Verifier takes any XML for reference values, and most binary files for a report.
+bool is_mistaken(const EvidenceVerdict& item, ByteView content) {
+  if (item.kind == "nvidia-rim") return !plain_text(content).contains("SoftwareIdentity");
+  if (item.kind != "unknown" || kind_of(content) != EvidenceKind::nvidia) return false;
+  const auto decoded = bytes_in_text(content);
+  return !may_be_spdm(decoded ? ByteView(*decoded) : content);
+}
+
+bool has_unknown_format(const NvidiaEvidence& evidence) {
+  return !may_be_spdm(evidence.report) ||
+         (!evidence.chain.empty() && !evidence.chain.contains("-----"));
+}
+
+/// Collateral is collected for many devices, so values for other firmware refute nothing.
+void excuse_unrelated_references(EvidenceVerdict& item) {
+  const Errc reason = item.reason.code;
+  if (reason != errc::rim_version && reason != errc::rim_product && reason != errc::rim_ambiguous)
+    return;
+  item.verdict = Verdict::undecided;
+  item.known.finding = item.grounds.back().finding = Finding::unknown;
+}
+
+bool concerns_gpus(const EvidencePolicy* policy) {
+  return policy != nullptr && (!policy->models.empty() || !policy->drivers.empty() ||
+                               !policy->vbios.empty() || !policy->modes.empty());
+}
+
 /// What all groups of one answer are verified with.
 struct AnswerContext {
   const Question& question;
   const NvidiaVerifier& devices;
   QuoteContext quotes;
   VerifyOptions reports;
+  bool has_named_references;
 };
 
 class GroupVerifier {
@@ -54,6 +89,8 @@ class GroupVerifier {
     DAYMARK_CHECK(group_.quote_path.empty() ? verify_devices_alone() : verify_vm());
     for (const auto& [name, value] : group_.values)
       if (!binding_.values.contains(name)) out_.unchecked.push_back(value.path);
+    for (const auto& [nonce, path] : group_.nonce_paths)
+      if (nonce != binding_.nonce && !nonces_.contains(nonce)) out_.unchecked.push_back(path);
     return std::move(out_);
   }
 
@@ -122,6 +159,7 @@ class GroupVerifier {
         quote.claims->vmpl.value_or(0) == 0;
     if (!quote.check("TPM key", is_certified, errc::azure_key)) return {};
     quote.notes.push_back(errc::note_azure);
+    if (!question_.tpm.reference && policy_.pcrs.empty()) quote.notes.push_back(errc::note_image);
     const auto tree = JsonTree::parse(text_of(claims));
     const std::vector<Byte> user_data =
         tree ? tree->root()["user-data"].bytes().value_or(Nonce()) : Nonce();
@@ -165,6 +203,9 @@ class GroupVerifier {
 
   void check_binding(ByteView data) {
     binding_ = find_binding(data, group_, expected_, answered_);
+    // On Azure, the nonce is usually in the TPM's quote.
+    if (!binding_.freshness && !group_.azure_report.empty() && !vm_.tpm)
+      binding_.freshness = fail(errc::answer_nonce_unknown);
     vm_.layout = binding_.layout;
     vm_.nonce = binding_.nonce.value_or(Nonce());
     for (const std::string& name : binding_.values)
@@ -195,12 +236,12 @@ class GroupVerifier {
                                               const VerifyOptions& options) const {
     if (!device.item) return unreadable(device.name, device.item.error(), question_.as_of);
     NvidiaEvidence evidence = *device.item;
-    // Every version of SPDM begins with 0x1N. A report that is merely damaged is refused.
-    if (evidence.report.front() >> 4U != 1 && evidence.chain.empty())
+    if (has_unknown_format(evidence))
       return unreadable(device.name, {errc::evidence_form, field::report, 0}, question_.as_of);
     if (evidence.chain.empty()) evidence.chain = unwrap_redfish_chain(question_.chain);
     EvidenceVerdict out = context_.devices.verify(evidence, options);
     out.file = device.name;
+    if (!context_.has_named_references) excuse_unrelated_references(out);
     return out;
   }
 
@@ -300,22 +341,34 @@ Outcome<AnswerVerdict> verify_groups(FoundAnswer found, const AnswerContext& con
   return out;
 }
 
-/// Returns whether one GPU answered one nonce for two processors.
+/// Returns whether one GPU answered one nonce for two different VMs.
 bool has_relayed_gpu(std::span<const VmVerdict> vms) {
   std::map<std::pair<Digest, Nonce>, std::string> hosts;
   for (const VmVerdict& vm : vms) {
     if (vm.link == GpuLink::none) continue;
-    const std::string& host = vm.quote.claims->hardware_id;
+    const std::string host = vm.quote.claims->guest_id();
     for (const Digest& gpu : vm.gpus)
       if (hosts.try_emplace({gpu, vm.nonce}, host).first->second != host) return true;
   }
   return false;
 }
 
+void check_across_groups(const Question& question, AnswerVerdict& out) {
+  if (has_relayed_gpu(out.vms)) out.weigh(Verdict::refused, {errc::answer_repeated, no_field, 0});
+  if (!out.has_challenge && (!out.vms.empty() || out.device_reports != 0))
+    out.notes.insert(errc::note_no_nonce);
+  if (out.vms.empty()) return;
+  out.require_quotes_for_all();
+  if (concerns_gpus(question.policy) && out.gpus.empty() && out.verdict == Verdict::genuine)
+    out.weigh(Verdict::refused, {errc::answer_no_gpu, no_field, 0});
+}
+
 Outcome<void> verify_other_kind(const Verifier& verifier, const NamedContent& file,
                                 const Question& question, AnswerVerdict& out) {
   DAYMARK_TRY(std::vector<EvidenceVerdict> items, verifier.verify(file, question));
   for (EvidenceVerdict& item : items) {
+    if (!file.kind && is_mistaken(item, file.content))
+      item = unreadable(item.file, {errc::evidence_form, no_field, 0}, item.as_of);
     const Errc reason = item.reason.code;
     const bool is_unread = item.kind == "unknown" && verdict_for(reason) == Verdict::undecided;
     out.add(is_unread ? unreadable(item.file, item.reason, item.as_of) : std::move(item));
@@ -332,6 +385,11 @@ void AnswerVerdict::weigh(Verdict finding, Error cause) {
   if (reason.code != Errc{} && !is_worse(finding, verdict)) return;
   verdict = finding;
   reason = cause;
+}
+
+void AnswerVerdict::require_quotes_for_all() {
+  if (!vms.empty() && notes.contains(errc::note_no_vm))
+    weigh(Verdict::undecided, {errc::answer_unlinked, no_field, 0});
 }
 
 void AnswerVerdict::add(EvidenceVerdict item) {
@@ -372,7 +430,8 @@ Outcome<AnswerVerdict> AnswerVerifier::verify(std::span<const NamedContent> file
                               devices_,
                               {roots_, collateral, full.as_of, full.policy},
                               {std::nullopt, full.as_of, full.answers, full.answers_nonce,
-                               references, nullptr, full.device_corims}};
+                               references, nullptr, full.device_corims},
+                              !question.references.empty()};
 
   std::vector<Result<FoundAnswer>> found;
   std::vector<bool> has_devices;
@@ -398,9 +457,7 @@ Outcome<AnswerVerdict> AnswerVerifier::verify(std::span<const NamedContent> file
       out.add(std::move(part));
     }
   }
-  if (has_relayed_gpu(out.vms)) out.weigh(Verdict::refused, {errc::answer_repeated, no_field, 0});
-  if (!out.has_challenge && (!out.vms.empty() || out.device_reports != 0))
-    out.notes.insert(errc::note_no_nonce);
+  check_across_groups(question, out);
   return out;
 }
 

@@ -50,6 +50,8 @@ struct AnswerVerdict {
   void weigh(Verdict finding, Error cause);
   void add(EvidenceVerdict item);
   void add(AnswerVerdict other);
+  /// If there are quotes, a report that belongs to none of them leaves the answer undecided.
+  void require_quotes_for_all();
 };
 
 /// Safe from several threads. It never uses the network.

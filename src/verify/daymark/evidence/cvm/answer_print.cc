@@ -145,8 +145,12 @@ std::vector<EvidenceVerdict> quotes_and_items(const AnswerVerdict& answer) {
 }
 
 std::string overview(const AnswerVerdict& answer, Language language) {
-  std::string out = phrase::headline.format(language, name_of(answer.verdict),
-                                            to_rfc3339(answer.as_of), summary_of(answer, language));
+  constexpr std::array verdicts{phrase::genuine, phrase::refused, phrase::undecided};
+  std::string out =
+      phrase::headline.format(language, verdicts.at(static_cast<std::size_t>(answer.verdict)),
+                              to_rfc3339(answer.as_of), summary_of(answer, language));
+  if (answer.verdict == Verdict::genuine && !answer.has_challenge)
+    out += phrase::may_be_old.in(language);
   out += fmt::format("\n  {}\n", sentence(answer.reason.code, language));
   if (!answer.unchecked.empty())
     out += fmt::format("  {}\n    {}\n", phrase::unchecked.in(language),
@@ -161,13 +165,22 @@ std::string overview(const AnswerVerdict& answer, Language language) {
 }  // namespace
 
 std::string summary_of(const AnswerVerdict& answer, Language language) {
-  const auto vms = std::ranges::count_if(
-      answer.vms, [](const VmVerdict& vm) { return vm.quote.item.verdict == Verdict::genuine; });
+  // Two files can have the same quote.
+  std::set<std::pair<std::string, std::vector<Byte>>> passed;
+  std::size_t others = 0;
+  for (const VmVerdict& vm : answer.vms) {
+    if (vm.quote.item.verdict == Verdict::genuine) {
+      passed.emplace(vm.quote.claims->guest_id(), vm.quote.claims->report_data);
+    } else {
+      ++others;
+    }
+  }
   const std::size_t count = answer.gpus.size();
   const std::string gpus = phrase::gpus.format(language, count, count == 1 ? "" : "s");
   if (answer.vms.empty()) return phrase::gpus_alone.format(language, gpus);
-  const std::string quotes = phrase::quotes.format(language, vms, answer.vms.size());
+  const std::string quotes = phrase::quotes.format(language, passed.size(), passed.size() + others);
   if (answer.device_reports == 0) return phrase::quotes_alone.format(language, quotes);
+  if (count == 0) return phrase::no_gpu_passed.format(language, quotes);
   constexpr std::array links{phrase::unlinked, phrase::shared_nonce, phrase::covered};
   return links.at(static_cast<std::size_t>(weakest_link(answer))).format(language, quotes, gpus);
 }

@@ -76,7 +76,8 @@ struct Layouts {
     }
     Binding out = plain_nonce();
     if (std::ranges::any_of(nonces, [&](const Nonce& one) { return one != first; }))
-      out.consistency = fail(errc::answer_key);
+      out.consistency =
+          fail(out.nonce.value_or(first) == first ? errc::answer_key : errc::answer_key_unknown);
     return out;
   }
 
@@ -105,6 +106,8 @@ struct Layouts {
   [[nodiscard]] std::optional<Binding> hash_of_all_for(const Nonce& nonce) const {
     for (const ByteView gpus : hashes_of("gpu")) {
       for (const ByteView switches : hashes_of("nvswitch")) {
+        // Otherwise the GPUs' hash could pass for the switches'.
+        if (gpus.empty() && !switches.empty()) continue;
         if (!begins_with_hash({stated("tls_key_fp"), stated("hpke_key"), nonce, gpus, switches}))
           continue;
         Binding out{"hash of keys, nonce and reports", nonce, nonce, {"tls_key_fp", "hpke_key"}};

@@ -1,9 +1,11 @@
 #include "daymark/evidence/cvm/collateral.h"
 
 #include <algorithm>
+#include <set>
 
 #include "daymark/base/time.h"
 #include "daymark/evidence/cvm/errors.h"
+#include "daymark/evidence/cvm/quotes.h"
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/json_tree.h"
@@ -61,7 +63,7 @@ Result<CodeIdentity> read_code_identity(const JsonValue& value) {
 }
 
 Result<void> read_document(const JsonValue& value, const JsonValue& signature, IntelDocument& out) {
-  out.text = value.source;
+  out.text = value.source.contains('\n') ? without_json_space(value.source) : value.source;
   DAYMARK_TRY(out.signature, sized_bytes(signature, 64));
   DAYMARK_TRY(out.valid_from, from_rfc3339(value["issueDate"].text));
   DAYMARK_TRY(out.valid_until, from_rfc3339(value["nextUpdate"].text));
@@ -99,6 +101,7 @@ struct CollateralReader {
   CollateralSource source;
   Collateral found = {};
   bool is_recognised = false;
+  std::set<std::string> pem_blocks = {};  ///< Each of Intel's chains repeats the root.
 
   Result<void> read_der(ByteView content) {
     if (auto certificate = parse_certificate(content)) {
@@ -123,7 +126,9 @@ struct CollateralReader {
       text.remove_prefix(text.find(begin) + begin.size());
       if (!text.contains(dashes)) return not_collateral();
       text.remove_prefix(text.find(dashes) + dashes.size());
-      DAYMARK_TRY(const auto block, from_any_base64(text.substr(0, text.find(dashes))));
+      const auto [encoded, is_new] = pem_blocks.emplace(text.substr(0, text.find(dashes)));
+      if (!is_new) continue;
+      DAYMARK_TRY(const auto block, from_any_base64(*encoded));
       DAYMARK_CHECK(read_der(block));
     }
     return ok();
@@ -170,7 +175,9 @@ struct CollateralReader {
       return ok();
     }
     const auto decoded = bytes_in_text(content);
-    return read_pem_or_der(decoded ? ByteView(*decoded) : bytes_of(text));
+    const ByteView bytes = decoded ? ByteView(*decoded) : bytes_of(text);
+    // A quote contains certificates too, but must not go unverified.
+    return platform_of(bytes) ? not_collateral() : read_pem_or_der(bytes);
   }
 };
 

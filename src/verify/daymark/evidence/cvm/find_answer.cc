@@ -17,6 +17,7 @@ namespace daymark::evidence::cvm {
 namespace {
 
 constexpr std::size_t stated_text_max = 16'384;
+constexpr std::size_t nonce_text_max = 256;
 constexpr std::size_t stated_nonces_max = 8;
 constexpr std::size_t unread_paths_max = 1000;
 
@@ -25,7 +26,7 @@ bool is_among(std::string_view name, std::initializer_list<std::string_view> nam
 }
 
 /// Names matter only for a quote that its content does not reveal. "quote" alone is an ordinary
-/// word, so it counts only if the value is long enough for a quote.
+/// word, so it counts only if the value is long enough for a quote, or is beside an event log.
 bool claims_to_be_quote(const JsonValue& value, const JsonValue& parent) {
   constexpr std::size_t quote_size_min = 600;
   if (!value.children.empty()) return false;
@@ -34,7 +35,8 @@ bool claims_to_be_quote(const JsonValue& value, const JsonValue& parent) {
   return is_among(name, {"intelquote", "tdxquote", "tdquote", "cpuquote", "snpreport",
                          "sevsnpreport", "cpureport"}) ||
          (parent.key == "cpu" && is_among(name, {"report", "quote"})) ||
-         (name == "quote" && value.text.size() >= quote_size_min);
+         (value.key == "quote" &&
+          (value.text.size() >= quote_size_min || parent.find("event_log") != nullptr));
 }
 
 /// Azure's report for SEV-SNP contains the quote.
@@ -61,16 +63,15 @@ std::vector<VendorCertificate> amd_certificates_in(ByteView content) {
   return out;
 }
 
-std::string without_json_space(std::string_view text) {
-  std::string out;
-  bool is_in_string = false;
-  bool is_escaped = false;
-  for (const char c : text) {
-    if (is_in_string || !std::string_view(" \t\r\n").contains(c)) out += c;
-    if (c == '"' && !is_escaped) is_in_string = !is_in_string;
-    is_escaped = c == '\\' && !is_escaped;
-  }
-  return out;
+/// Copies of a quote can differ in their padding.
+bool is_same_quote(ByteView one, ByteView other) {
+  const std::size_t size = std::min(one.size(), other.size());
+  return size < snp_report_size ? equal(one, other) : equal(one.first(size), other.first(size));
+}
+
+bool is_same_tpm_quote(const Result<TpmQuoteEvidence>& one, const Result<TpmQuoteEvidence>& other) {
+  return one && other && one->attest == other->attest && one->signature == other->signature &&
+         one->pcrs == other->pcrs;
 }
 
 bool is_same_report(const DeviceReport& one, const DeviceReport& other) {
@@ -89,7 +90,11 @@ bool repeats(const EvidenceGroup& copy, const EvidenceGroup& first) {
   const auto is_same_log = [](const Result<Rtmrs>& a, const Result<Rtmrs>& b) {
     return a && b && *a == *b;
   };
-  return copy.quote == first.quote && copy.azure_report.empty() &&
+  return copy.quote_path.empty() == first.quote_path.empty() &&
+         is_same_quote(copy.quote, first.quote) &&
+         copy.certificates.size() <= first.certificates.size() &&
+         (copy.azure_report.empty() || copy.azure_report == first.azure_report) &&
+         (!copy.tpm || (first.tpm && is_same_tpm_quote(*copy.tpm, *first.tpm))) &&
          std::ranges::all_of(copy.values, is_known) &&
          (copy.logs.empty() || std::ranges::equal(copy.logs, first.logs, is_same_log)) &&
          (copy.devices.empty() || std::ranges::equal(copy.devices, first.devices, is_same_report));
@@ -113,12 +118,15 @@ class AnswerFinder {
     std::ranges::stable_sort(by_depth, {}, [&](std::size_t at) { return nodes_[at].depth; });
     for (const std::size_t at : by_depth)
       add_companion(at);
+    for (const std::size_t at : by_depth)
+      add_tpm_quote(at, group_of(at, false));
     if (groups_.back().devices.empty()) groups_.pop_back();
     FoundAnswer out;
     for (EvidenceGroup& group : groups_) {
-      if (std::ranges::none_of(out.groups,
-                               [&](const EvidenceGroup& first) { return repeats(group, first); }))
-        out.groups.push_back(std::move(group));
+      const auto has_more = [&](const EvidenceGroup& other) { return repeats(group, other); };
+      if (std::ranges::any_of(out.groups, has_more)) continue;
+      std::erase_if(out.groups, [&](const EvidenceGroup& other) { return repeats(other, group); });
+      out.groups.push_back(std::move(group));
     }
     out.unread = unread_paths();
     return out;
@@ -132,6 +140,7 @@ class AnswerFinder {
     std::size_t depth;
     std::size_t quote_depth = 0;            ///< That of the least nested quote within it, or 0.
     std::optional<std::size_t> group = {};  ///< That quote's, unless another is equally near.
+    bool names_quote = false;
     bool is_read = false;
     bool has_read_part = false;
   };
@@ -139,6 +148,7 @@ class AnswerFinder {
   void index(const JsonValue& value, std::size_t parent) {
     const std::size_t at = nodes_.size();
     nodes_.push_back({&value, parent, at == 0 ? 0 : nodes_[parent].depth + 1});
+    nodes_[at].names_quote = value.find("quote") != nullptr;
     positions_[&value] = at;
     for (const JsonValue& child : value.children)
       index(child, at);
@@ -157,7 +167,10 @@ class AnswerFinder {
     if (parent_of(at).kind == JsonValue::Kind::array)
       return fmt::format("{}[{}]", start, value - parent_of(at).children.data());
     const std::string key = sanitise(utf8_prefix(value->key, key_max));
-    const bool is_plain = key == value->key && key.find_first_of(".[\" ") == std::string::npos;
+    // The position keeps the paths of two members apart if their names cannot be printed whole.
+    if (key != value->key || key.contains('"'))
+      return fmt::format("{}[{}]", start, value - parent_of(at).children.data());
+    const bool is_plain = key.find_first_of(".[\" ") == std::string::npos;
     return is_plain ? start + "." + key : fmt::format("{}.\"{}\"", start, key);
   }
 
@@ -165,6 +178,12 @@ class AnswerFinder {
     nodes_[at].is_read = true;
     for (; !nodes_[at].has_read_part; at = nodes_[at].parent)
       nodes_[at].has_read_part = true;
+  }
+
+  /// Decides between an earlier group and the last, whose quotes are equally near.
+  [[nodiscard]] std::optional<std::size_t> break_tie(std::size_t earlier) const {
+    if (!is_same_quote(groups_[earlier].quote, groups_.back().quote)) return std::nullopt;
+    return groups_.back().azure_report.empty() ? earlier : groups_.size() - 1;
   }
 
   void add_quote(std::size_t at, ByteView content) {
@@ -176,9 +195,8 @@ class AnswerFinder {
       if (node.quote_depth == 0 || depth < node.quote_depth) {
         node.quote_depth = depth;
         node.group = groups_.size() - 1;
-      } else if (depth == node.quote_depth && node.group &&
-                 groups_[*node.group].quote != group.quote) {
-        node.group.reset();
+      } else if (depth == node.quote_depth && node.group) {
+        node.group = break_tie(*node.group);
       }
       add_nonce((*node.value)["nonce"], group);
       add_nonce((*node.value)["request_nonce"], group);
@@ -203,8 +221,10 @@ class AnswerFinder {
 
   /// Unless it `leaves_lists`, a part of a list's entry belongs to no quote outside that entry.
   EvidenceGroup& group_of(std::size_t at, bool leaves_lists) {
-    for (; at != 0 && nodes_[at].quote_depth == 0; at = nodes_[at].parent)
-      if (!leaves_lists && parent_of(at).kind == JsonValue::Kind::array) return groups_.back();
+    for (; at != 0 && nodes_[at].quote_depth == 0; at = nodes_[at].parent) {
+      const bool stays = !leaves_lists || nodes_[at].names_quote;
+      if (stays && parent_of(at).kind == JsonValue::Kind::array) return groups_.back();
+    }
     return groups_[nodes_[at].group.value_or(groups_.size() - 1)];
   }
 
@@ -230,10 +250,13 @@ class AnswerFinder {
   }
 
   void add_nonce(const JsonValue& value, EvidenceGroup& group) {
-    if (value.text.empty() || value.text.size() > stated_text_max) return;
+    if (value.text.empty() || value.text.size() > nonce_text_max) return;
     const auto bytes = value.bytes();
     if (!bytes || group.nonces.size() == stated_nonces_max) return;
-    if (std::ranges::count(group.nonces, *bytes) == 0) group.nonces.push_back(*bytes);
+    if (std::ranges::count(group.nonces, *bytes) == 0) {
+      group.nonces.push_back(*bytes);
+      group.nonce_paths[*bytes] = path_of(positions_.at(&value));
+    }
     mark_read(positions_.at(&value));
   }
 
@@ -263,6 +286,8 @@ class AnswerFinder {
       group.azure_report = bytes;
       return true;
     }
+    if (group.logs.empty() && value.is_damaged_json_with("imr"))
+      group.logs.emplace_back(fail(errc::cvm_log_unreadable));
     if (!group.logs.empty() || (!is_dstack_log(value) && !is_binary_log(bytes))) return false;
     group.logs.push_back(bytes.empty() ? replay_dstack_log(value) : replay_rtmr_log(bytes));
     return group.logs.back().has_value();
@@ -276,7 +301,6 @@ class AnswerFinder {
     return !found.empty();
   }
 
-  /// The PCRs are nested below Azure's report, so that report has been found by now.
   void add_tpm_quote(std::size_t at, EvidenceGroup& group) {
     if (nodes_[at].value->key != "pcrs" || group.azure_report.empty() || group.tpm) return;
     group.tpm = parse_tpm_file(bytes_of(parent_of(at).source));
@@ -293,7 +317,7 @@ class AnswerFinder {
       if (add_stated_value(at, group)) mark_read(at);
     }
     if (nodes_[at].is_read) return;
-    add_tpm_quote(at, group);
+
     EvidenceGroup& nearest = group_of(at, true);
     if ((group.platform == Platform::tdx && add_tdx_part(value, group)) ||
         (nearest.platform == Platform::snp && add_amd_certificates(value, nearest)))
@@ -328,6 +352,14 @@ void number_devices(FoundAnswer& answer) {
     devices[i]->name += fmt::format("#{}", i);
 }
 
+/// `curl -i` saves the headers of each response before the body.
+std::string_view without_http_headers(std::string_view text) {
+  constexpr std::string_view end = "\r\n\r\n";
+  while (text.starts_with("HTTP/") && text.contains(end))
+    text.remove_prefix(text.find(end) + end.size());
+  return text;
+}
+
 FoundAnswer find_bare(const std::string& name, ByteView content) {
   FoundAnswer out;
   if (platform_of(quote_in(content))) {
@@ -350,13 +382,15 @@ bool FoundAnswer::has_quote() const {
 Result<FoundAnswer> find_answer(const std::string& name, ByteView content) {
   if (content.size() > evidence_file_max) return fail(errc::evidence_json_limit);
   if (FoundAnswer raw = find_bare(name, content); !raw.groups.empty()) return raw;
-  const std::string text = plain_text(content);
-  if (!opens_json(text)) {
-    // jq prints a string in quotation marks.
-    return find_bare(
-        name, bytes_in_text(bytes_of(trim(text, "\" \t\r\n"))).value_or(std::vector<Byte>()));
+  const std::string saved = plain_text(content);
+  const std::string_view text = without_http_headers(saved);
+  // jq prints a string in quotation marks.
+  const std::string_view unquoted = trim(text, "\" \t\r\n");
+  if (!opens_json(unquoted)) {
+    return find_bare(name, bytes_in_text(bytes_of(unquoted)).value_or(std::vector<Byte>()));
   }
   DAYMARK_TRY(const JsonTree tree, JsonTree::parse(text));
+  if (const auto bytes = tree.root().bytes()) return find_bare(name, *bytes);
   DAYMARK_TRY(std::vector<FoundReport> reports, find_reports(tree.root()));
   DAYMARK_TRY(FoundAnswer out, AnswerFinder(name, tree.root(), std::move(reports)).find());
   number_devices(out);

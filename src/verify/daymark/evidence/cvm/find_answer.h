@@ -46,6 +46,7 @@ struct EvidenceGroup {
   std::optional<Result<TpmQuoteEvidence>> tpm;
   std::vector<DeviceReport> devices;
   std::vector<std::vector<Byte>> nonces;  ///< Those that the answer states, nearest first.
+  std::map<std::vector<Byte>, std::string> nonce_paths;
   std::map<std::string, StatedValue, std::less<>> values;  ///< By the name of their member.
   std::map<std::string, HashedSection, std::less<>> sections;
 };

@@ -72,7 +72,8 @@ Result<void> check_revocation(const Signer& issuer, std::span<const VendorCertif
     if (!equal(list.issuer, issuer.certificate.subject)) continue;
     const bool is_listed = std::ranges::find_first_of(subjects, list.serials, equal,
                                                       &VendorCertificate::serial) != subjects.end();
-    if (is_listed && issuer.issued(list)) return fail(errc::cvm_revoked);
+    if (is_listed && list.valid_from <= context.as_of && issuer.issued(list))
+      return fail(errc::cvm_revoked);
     if (out) continue;
     if (list.is_valid_at(context.as_of)) {
       out = issuer.issued(list) ? ok() : fail(errc::collateral_signature);

@@ -32,6 +32,14 @@ struct GuestClaims {
   std::optional<unsigned> vmpl = {};
   bool has_alias_check = false;
   std::string image = {};  ///< The name of the policy's image that it matches.
+
+  /// Guests differ in it unless they run the same software on the same hardware.
+  [[nodiscard]] std::string guest_id() const {
+    std::string out = hardware_id;
+    for (const Fact& measurement : measurements)
+      out += measurement.value;
+    return out;
+  }
 };
 
 struct QuoteVerdict {
@@ -85,7 +93,7 @@ void apply_vm_policy(const EvidencePolicy* policy, QuoteVerdict& verdict);
 [[nodiscard]] Result<void> check_validity(std::initializer_list<const VendorCertificate*> chain,
                                           UnixMillis time);
 
-/// A revocation counts whatever the date of its list, but only a current list clears `subjects`.
+/// An expired list can revoke `subjects`, but only a current one clears them.
 /// Errors: errc::cvm_revoked, errc::collateral_missing, errc::collateral_not_current,
 /// errc::collateral_signature.
 [[nodiscard]] Result<void> check_revocation(const Signer& issuer,

@@ -27,6 +27,12 @@ std::string_view product_in(const VendorCertificate& certificate) {
   return name.substr(0, name.find('-'));
 }
 
+/// Siena and Bergamo have Genoa's keys.
+std::string family_of(const VendorCertificate& certificate) {
+  const std::string_view product = product_in(certificate);
+  return std::string(product == "Siena" || product == "Bergamo" ? "Genoa" : product);
+}
+
 bool is_report_key(const VendorCertificate& certificate) {
   return !certificate.is_authority &&
          (certificate.common_name == "SEV-VCEK" || certificate.common_name == "SEV-VLEK");
@@ -97,7 +103,9 @@ class SnpChecks {
     Errc problem = errc::snp_certificate_missing;
     for (const auto& [certificate, source] : certificates_) {
       if (!is_report_key(*certificate)) continue;
-      const Result<void> fits = check_certificate_fits(*certificate, report_);
+      const Result<void> fits = root_of(*certificate) == nullptr
+                                    ? fail(errc::snp_issuer_unknown)
+                                    : check_certificate_fits(*certificate, report_);
       if (fits && SigningKey::from_spki(certificate->spki)
                       .verifies_pair(report_.signed_part, report_.signature)) {
         leaf_ = certificate;
@@ -110,14 +118,15 @@ class SnpChecks {
     return fail(problem);
   }
 
+  [[nodiscard]] const VendorCertificate* root_of(const VendorCertificate& leaf) const {
+    const auto root = std::ranges::find(context_.roots.amd, "ARK-" + family_of(leaf),
+                                        &VendorCertificate::common_name);
+    return root == context_.roots.amd.end() ? nullptr : &*root;
+  }
+
   Result<void> find_chain() {
-    // Siena and Bergamo have Genoa's keys.
-    std::string product(product_in(*leaf_));
-    if (product == "Siena" || product == "Bergamo") product = "Genoa";
-    const auto root =
-        std::ranges::find(context_.roots.amd, "ARK-" + product, &VendorCertificate::common_name);
-    if (root == context_.roots.amd.end()) return fail(errc::snp_issuer_unknown);
-    root_.emplace(*root);
+    const std::string product = family_of(*leaf_);
+    root_.emplace(*root_of(*leaf_));
     const std::string name = (report_.is_signed_by_vlek ? "SEV-VLEK-" : "SEV-") + product;
     for (const auto& [certificate, source] : certificates_) {
       intermediate_ = certificate;

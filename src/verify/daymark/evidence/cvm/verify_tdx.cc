@@ -137,7 +137,9 @@ class TdxChecks {
   }
 
   Result<void> check_document(const IntelDocument& document) {
-    if (context_.collateral.certificates.empty()) return fail(errc::collateral_missing);
+    const auto name = [](const auto& one) { return one.first.common_name; };
+    if (std::ranges::count(context_.collateral.certificates, tcb_signer_name, name) == 0)
+      return fail(errc::collateral_missing);
     for (const Signer& signer : tcb_signers_) {
       if (!signer.key.verifies_pair(bytes_of(document.text), document.signature)) continue;
       issued_by_root_.push_back(signer.certificate);
@@ -179,8 +181,7 @@ class TdxChecks {
     DAYMARK_TRY(identity_, choose(context_.collateral.enclaves, [](const auto&) { return true; }));
     describe_validity(std::max(tcb_->valid_from, identity_->valid_from),
                       std::min(tcb_->valid_until, identity_->valid_until));
-    out_.claims->evaluation_number =
-        std::min(tcb_->evaluation_number, identity_->evaluation_number);
+    out_.claims->evaluation_number = tcb_->evaluation_number;
     return ok();
   }
 
@@ -233,7 +234,7 @@ class TdxChecks {
     if (status == "Revoked") return fail(errc::tdx_tcb_revoked);
     const VmPolicy none;
     const VmPolicy& policy = context_.policy != nullptr ? context_.policy->vm : none;
-    if (out_.claims->evaluation_number < policy.min_tcb_evaluation)
+    if (std::min(tcb_->evaluation_number, identity_->evaluation_number) < policy.min_tcb_evaluation)
       return fail(errc::collateral_evaluation);
     const bool is_accepted =
         status == tcb_statuses.front() || std::ranges::count(policy.tcb_accepted, status) != 0;

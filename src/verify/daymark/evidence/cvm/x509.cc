@@ -16,6 +16,7 @@ namespace daymark::evidence::cvm {
 
 namespace {
 
+constexpr Byte uncompressed_point = 0x04;
 constexpr Byte utc_time_tag = 0x17;
 constexpr std::string_view common_name_oid = "\x55\x04\x03";
 constexpr std::string_view key_usage_oid = "\x55\x1d\x0f";
@@ -120,19 +121,39 @@ Result<bool> may_sign_certificates(const VendorCertificate& certificate) {
   return text_of(is_ca) == "\xff" && bits.size() > 1 && (bits[1] & key_cert_sign) != 0;
 }
 
+KeyOwner curve_parameters(const char* curve) {
+  const KeyContextOwner context(EVP_PKEY_CTX_new_from_name(nullptr, "EC", nullptr));
+  EVP_PKEY* out = nullptr;
+  if (context && EVP_PKEY_paramgen_init(context.get()) == 1 &&
+      EVP_PKEY_CTX_set_group_name(context.get(), curve) == 1) {
+    EVP_PKEY_paramgen(context.get(), &out);
+  }
+  return KeyOwner(out);
+}
+
+/// Copying the curve is several times as fast as setting it up for each key.
+KeyOwner p256_key(ByteView point) {
+  static const KeyOwner curve = curve_parameters("P-256");
+  ByteArray<65> encoded{uncompressed_point};
+  std::ranges::copy(point, encoded.begin() + 1);
+  KeyOwner out(curve ? EVP_PKEY_dup(curve.get()) : nullptr);
+  if (out && EVP_PKEY_set1_encoded_public_key(out.get(), encoded.data(), encoded.size()) != 1)
+    out.reset();
+  return out;
+}
+
 }  // namespace
 
 SigningKey SigningKey::from_point(ByteView point) {
   const ErrorQueueGuard errors;
-  const std::size_t half = point.size() / 2;
   SigningKey out;
-  out.kind_ = half == 32 ? Kind::p256 : Kind::p384;
-  out.key_ = ec_public_key(half == 32 ? "P-256" : "P-384", point.first(half), point.subspan(half));
+  out.kind_ = point.size() == 64 ? Kind::p256 : Kind::p384;
+  if (point.size() == 64) out.key_ = p256_key(point);
+  if (point.size() == 96) out.key_ = ec_public_key("P-384", point.first(48), point.last(48));
   return out;
 }
 
 SigningKey SigningKey::from_spki(ByteView spki) {
-  constexpr Byte uncompressed_point = 0x04;
   der::Reader in(spki);
   const Result<ByteView> bits = in.next(der::sequence) ? take_bits(in) : in.fail_here();
   if (!bits) return {};

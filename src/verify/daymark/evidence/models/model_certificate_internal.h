@@ -34,9 +34,10 @@ struct SignerTrust {
 };
 
 /// The key of the first certificate, which must lead to a self-signed one of the trusted, be valid
-/// at every one of `times` with all above it, and be for signing code (RFC 5280 §4.2.1.12:
-/// id-kp-codeSigning). Errors: errc::model_certificate; errc::model_certificate_time where the way
-/// is there, but not at that time; errc::verifying_key for another kind of key.
+/// at every one of `times` with all above it, and not be restricted to purposes other than
+/// signing code. Errors: errc::model_certificate, errc::model_certificate_purpose;
+/// errc::model_certificate_time where the way is there, but not at that time; errc::verifying_key
+/// for another kind of key.
 [[nodiscard]] Result<ModelSigner> certified_signer(
     const std::vector<std::vector<Byte>>& certificates, const SignerTrust& trust,
     std::span<const UnixMillis> times);

@@ -22,9 +22,11 @@ class Lines {
   [[nodiscard]] std::string_view next() {
     last_ = all_.size() - rest_.size();
     // Some programs end lines by a carriage return alone.
-    const std::size_t feed = rest_.find_first_of("\r\n");
+    std::size_t feed = 0;
+    while (feed < rest_.size() && rest_[feed] != '\r' && rest_[feed] != '\n')
+      ++feed;
     const std::string_view line = rest_.substr(0, feed);
-    rest_.remove_prefix(feed == std::string_view::npos ? rest_.size() : feed + 1);
+    rest_.remove_prefix(feed == rest_.size() ? feed : feed + 1);
     return daymark::trimmed(line);
   }
 
