@@ -4,7 +4,7 @@ daymark_library(dossier
     fields.cc firmware_findings.cc form.cc history.cc inputs.cc manifest.cc page.cc page_annexes.cc page_cover.cc page_lines.cc page_states.cc places.cc
     prompts.cc proof.cc recognise.cc reply.cc request.cc statements.cc stocktake_findings.cc stocktakes.cc subject.cc summary.cc
     todo_page.cc verdicts.cc verify_page.cc
-  TESTS
+  TESTS ../evidence/cvm/platform_testing.cc cloud_test.cc
     dossier_test.cc form_test.cc history_test.cc inputs_test.cc page_test.cc reply_test.cc request_test.cc subject_test.cc use_test.cc
   DEPENDS daymark::base daymark::evidence daymark::locate daymark::usage daymark::bundle daymark::report daymark::egress_record daymark::inventory_stocktake
   PRIVATE_DEPENDS daymark::evidence_ascend daymark::inventory_firmware daymark::locate_gpu fmt::fmt nlohmann_json::nlohmann_json

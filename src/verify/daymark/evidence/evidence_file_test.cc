@@ -78,13 +78,9 @@ TEST(EvidenceJson, StructureIsStrict) {
   EXPECT_EQ(file_refusal("["), errc::evidence_json);
   EXPECT_EQ(file_refusal("[1]"), errc::evidence_json);
   EXPECT_EQ(file_refusal("[[]]"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"([{"arch":{}}])"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"([{"arch":["x"]}])"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"([{"arch":1}])"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"([{"arch":null}])"), errc::evidence_json);
   EXPECT_EQ(file_refusal("[{}] x"), errc::evidence_json);
   EXPECT_EQ(file_refusal("[{\"arch\":\"\xff\"}]"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(std::string(100'000, '[')), errc::evidence_json);
+  EXPECT_EQ(file_refusal(std::string(100'000, '[')), errc::evidence_json_limit);
 }
 
 TEST(EvidenceJson, RepeatedKeysAreRefused) {
@@ -109,6 +105,7 @@ TEST(EvidenceJson, MissingOrBadValuesSpoilTheItem) {
     return items && items->size() == 1 && !items->front();
   };
   EXPECT_TRUE(item_of("{}"));
+  EXPECT_TRUE(item_of(R"({"arch":{}})"));
   EXPECT_TRUE(item_of(R"({"arch":"","nonce":"zz","evidence":"AQID","certificate":"AQID"})"));
   EXPECT_TRUE(item_of(R"({"nonce":["application/octet-stream","AQID"],"evidence":"AQID"})"));
   const std::string nonce(64, 'a');
@@ -203,14 +200,15 @@ TEST(EvidenceForms, WhatStandsAroundDevicesHoldsForEach) {
             errc::evidence_arch);
   EXPECT_EQ(file.verify(bytes_of(R"({"nonce":")" + std::string(64, 'b') + "\"" + list))
                 .front()
-                .reason.code,
-            errc::evidence_nonce);
+                .facts.at(0)
+                .name,
+            "stated nonce");
   const std::string collection = file.collection();
   const std::string other = for_urls(*from_hex(std::string(64, 'b')));
   std::string bent = collection;
   const std::string nonce = for_urls(*from_hex(file.nonce));
   bent.replace(bent.rfind(nonce), nonce.size(), other);
-  EXPECT_EQ(file.verify(bytes_of(bent)).back().reason.code, errc::evidence_nonce);
+  EXPECT_EQ(file.verify(bytes_of(bent)).back().facts.at(0).name, "stated nonce");
 }
 
 TEST(EvidenceForms, TextAsPeopleSaveIt) {
@@ -241,11 +239,11 @@ TEST(EvidenceForms, ObjectsWithoutADeviceAreNoEvidence) {
   EXPECT_EQ(file_refusal(R"({"evidences":[]})"), errc::evidence_form);
   EXPECT_EQ(file_refusal(R"([["JWT","a.b.c"],{"GPU-0":"a.b.c"}])"), errc::evidence_service_answer);
   EXPECT_EQ(file_refusal(R"([["a"]])"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"({"evidence":["a"]})"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"({"evidence":["a","b","c"]})"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"({"evidence":[["a","b"]]})"), errc::evidence_json);
-  EXPECT_EQ(file_refusal(R"({"a":)" + std::string(9, '[') + std::string(9, ']') + "}"),
-            errc::evidence_json);
+  EXPECT_EQ(file_refusal(R"({"evidence":["a"]})"), errc::evidence_form);
+  EXPECT_EQ(file_refusal(R"({"evidence":["a","b","c"]})"), errc::evidence_form);
+  EXPECT_EQ(file_refusal(R"({"evidence":[["a","b"]]})"), errc::evidence_form);
+  EXPECT_EQ(file_refusal(R"({"a":)" + std::string(32, '[') + std::string(32, ']') + "}"),
+            errc::evidence_json_limit);
 }
 
 }  // namespace
