@@ -48,9 +48,10 @@ class BareChecks {
   }
 
   void import_keys(std::size_t first) {
-    for (std::size_t i = first; i < keys_.size(); ++i)
+    for (std::size_t i = first; i < keys_.size(); ++i) {
       keys_.at(i) = evidence::ec_public_key("P-256", points_.at(i).last(64).first(32),
                                             points_.at(i).last(32));
+    }
   }
 
   void verify() const {

@@ -32,7 +32,6 @@ bool is_sound(const daymark_bytes* list, std::size_t count, std::size_t count_ma
 bool is_sound(const daymark_evidence_request& ask) {
   const bool sizes = ask.event_log.size <= evidence::event_log_max &&
                      ask.policy.size <= evidence::policy_size_max && ask.answer_nonce.size <= 32 &&
-
                      ask.chain.size <= evidence::evidence_file_max &&
                      ask.key.size <= evidence::key_text_max && ask.nonce.size <= 64 &&
                      (ask.nonce.size == 0 || ask.nonce.size >= 8);

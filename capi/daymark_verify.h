@@ -21,8 +21,9 @@ extern "C" {
 
 /* What a call returns. The JSON says the rest: the same as `daymark … --json` prints. */
 enum {
-  DAYMARK_HOLDS = 0,     /* evidence: genuine; bundle: verified under the given fingerprint */
-  DAYMARK_REFUSED = 1,   /* something does not hold; the JSON names it */
+  DAYMARK_HOLDS = 0,   /* evidence: genuine; bundle: verified under the given fingerprint */
+  DAYMARK_REFUSED = 1, /* something does not hold; the JSON names it */
+  /* NOLINTNEXTLINE(readability-identifier-naming): a released name */
   DAYMARK_UNDECIDED = 2, /* trust or collateral is missing, or the form cannot be read */
   DAYMARK_MISUSE = 3,    /* the request is not well-formed; no JSON */
   DAYMARK_FAILED = 4     /* no memory, or the library is broken; no JSON */

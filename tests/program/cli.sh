@@ -33,7 +33,7 @@ echo nonsense >"$work/nonsense"
 
 json 0 '.verdict == "genuine" and .level == "L3"' evidence verify $h100/report.hex --chain $h100/chain.pem --as-of 2025-08-21T12:00:00Z
 json 1 '.verdict == "refused"' evidence verify $h100/report.hex --chain $h100/chain.pem --nonce "$(printf '00%.0s' {1..32})"
-json 1 '.verdict == "refused"' evidence verify "$work/nonsense"
+json 1 '.verdict == "undecided"' evidence verify "$work/nonsense"
 json 3 '.error.name == "file_not_opened"' evidence verify "$work/missing"
 rims=(--rim $h100/rim-driver.xml --rim $h100/rim-vbios.xml)
 then=(--as-of 2025-08-21T12:00:00Z)

@@ -265,8 +265,8 @@ struct FileVerifier {
       return printer;
     }
     for (std::size_t i = 0; i < files.size(); ++i) {
-      auto answer = verify_alone(
-          files[i], contents.empty() ? read_evidence(files[i]) : std::move(contents[i]));
+      auto answer =
+          verify_alone(files[i], contents.empty() ? read_evidence(files[i]) : contents[i]);
       // Usage errors show up at the first file. A later error must not cut off the output.
       if (!answer && i == 0) return std::unexpected(answer.error());
       printer.take(answer ? *std::move(answer)

@@ -68,9 +68,10 @@ Outcome<collateral::Services> read_collateral_services(const CollateralOptions& 
   if (options.key_file.empty()) return out;
   DAYMARK_TRY(const std::vector<Byte> secret, read_secret(options.key_file));
   const std::string_view key = trim(text_of(secret), " \t\r\n\xEF\xBB\xBF");
-  if (key.empty() || !is_printable_ascii(key) || key.contains(' '))
+  if (key.empty() || !is_printable_ascii(key) || key.contains(' ')) {
     return refuse(errc::usage_wrong, options.key_file,
                   "The file must contain only the service key");
+  }
   out.nvidia_rim.access.bearer = out.nvidia_ocsp.access.bearer = key;
   return out;
 }
@@ -150,9 +151,10 @@ void add_evidence_fetch(CLI::App& evidence, Session& session) {
       ->required();
   command->add_option("--chain", options->chain,
                       "Certificate chain of a report that has none (PEM, leaf first)");
-  for (const MirrorOption& option : mirror_options)
+  for (const MirrorOption& option : mirror_options) {
     command->add_option(option.name, (options->services.*option.service).url, option.help)
         ->capture_default_str();
+  }
   command->add_option("--nvidia-key-file", options->key_file,
                       "File with an NGC service key for both of NVIDIA's services (mode 0600)");
   command->add_option(

@@ -71,9 +71,10 @@ Outcome<Document> Downloads::request_crl(const Service& service, const std::stri
                                          const cvm::Signer& issuer) {
   DAYMARK_TRY(const Download response, request(service, path));
   const cvm::Collateral found = response.parse();
-  for (const cvm::RevocationList& list : found.revocation_lists)
+  for (const cvm::RevocationList& list : found.revocation_lists) {
     if (issuer.issued(list))
       return Document{std::string(text_of(*list.der)), "der", list.valid_until};
+  }
   return response.reject();
 }
 

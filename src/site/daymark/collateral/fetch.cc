@@ -24,9 +24,10 @@ Outcome<void> fetch_for_file(const std::string& file, const VendorTrust& trust,
   for (const cvm::EvidenceGroup& group : found.groups) {
     if (const auto done = fetch_for_quote(group, trust.roots, downloads); !done)
       downloads.add_missing(group.quote_path, done.error());
-    for (const cvm::DeviceReport& device : group.devices)
+    for (const cvm::DeviceReport& device : group.devices) {
       if (const auto done = fetch_nvidia(device.item, trust, downloads); !done)
         downloads.add_missing(device.name, done.error());
+    }
   }
   return {};
 }
@@ -41,9 +42,10 @@ Result<FetchReport> fetch_collateral(std::span<const std::string> files,
   DAYMARK_TRY(auto rims, evidence::RimVerifier::create());
   const VendorTrust trust{std::move(roots), std::move(reports), std::move(chains), std::move(rims)};
   Downloads downloads(context);
-  for (const std::string& file : files)
+  for (const std::string& file : files) {
     if (const auto done = fetch_for_file(file, trust, downloads); !done)
       downloads.add_missing(file, {done.error().error, {}, done.error().detail});
+  }
   return downloads.report();
 }
 

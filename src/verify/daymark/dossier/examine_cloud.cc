@@ -59,9 +59,10 @@ void add_proved_gpu(const stocktake::CloudGpu& gpu, const Context& context, Exhi
   const std::string name = name_of_key(device.device, context.history, context.equipment);
   const auto add = [&](Proof proof, Errc reason, const evidence::Basis& basis) {
     auto found = std::ranges::find(out.findings, reason, &Finding::reason);
-    if (found == out.findings.end())
+    if (found == out.findings.end()) {
       found =
           out.findings.insert(found, finding_of(proof, Bearing::open, reason, gpu.report.level));
+    }
     support(*found, {name}, basis);
   };
   if (context.equipment.is_other_chip(name, device.model.substr(0, device.model.find(' ')))) {
@@ -84,9 +85,10 @@ void add_cloud_findings(const CloudAnswer& answer, Context& context, Exhibit& ou
     context.equipment.add({name_of_key(gpu, context.history, context.equipment)});
   for (const stocktake::CloudGpu& gpu : answer.proved)
     add_proved_gpu(gpu, context, out);
-  if (answer.is_genuine() && answer.nonce)
+  if (answer.is_genuine() && answer.nonce) {
     out.notes.push_back(
         phrase::trusted_nonce_note.format_all(sanitise(out.name), to_hex(*answer.nonce)));
+  }
   if (!answer.proved.empty()) return;
   const Errc unused = verdict.gpus.empty() ? errc::dossier_other_chips : errc::dossier_unbound;
   out.findings.push_back(finding_of(Proof::genuine, Bearing::open,

@@ -86,9 +86,10 @@ void collect_reports(const JsonValue& value, const ReportContext& around,
     if (number > evidence_items_max) return;
     if (!holds_report(child)) {
       collect_reports(child, inner, out);
-      if (lists_devices && out.size() == number && child.kind == JsonValue::Kind::object)
+      if (lists_devices && out.size() == number && child.kind == JsonValue::Kind::object) {
         out.push_back(
             {fail(errc::evidence_json, field::evidence_item, number), &child, &value, {}});
+      }
       continue;
     }
     ReportContext own = inner;

@@ -180,9 +180,10 @@ Result<JsonTree> JsonTree::parse(std::string_view text) {
   JsonTree out;
   out.inner_bytes_left_ = wrappings_max * text.size();
   std::optional<JsonValue> root = Builder(out, 0).build(text);
-  if (!root)
+  if (!root) {
     return fail(out.exceeds_limit_ ? errc::evidence_json_limit : errc::evidence_json,
                 field::evidence_item);
+  }
   out.root_ = *std::move(root);
   return out;
 }

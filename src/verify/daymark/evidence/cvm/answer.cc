@@ -72,7 +72,7 @@ struct AnswerContext {
   const NvidiaVerifier& devices;
   QuoteContext quotes;
   VerifyOptions reports;
-  bool has_named_references;
+  bool has_named_references = false;
 };
 
 class GroupVerifier {
@@ -194,10 +194,11 @@ class GroupVerifier {
       return data;
     }
     vm_.quote.check("virtual TPM", ok());
-    for (Ground& ground : vm_.quote.item.grounds)
+    for (Ground& ground : vm_.quote.item.grounds) {
       if (evidence.has_log && ground.question == "event log" &&
           ground.finding == Finding::not_judged)
         ground.finding = Finding::held;
+    }
     return data;
   }
 

@@ -152,9 +152,10 @@ std::string overview(const AnswerVerdict& answer, Language language) {
   if (answer.verdict == Verdict::genuine && !answer.has_challenge)
     out += phrase::may_be_old.in(language);
   out += fmt::format("\n  {}\n", sentence(answer.reason.code, language));
-  if (!answer.unchecked.empty())
+  if (!answer.unchecked.empty()) {
     out += fmt::format("  {}\n    {}\n", phrase::unchecked.in(language),
                        fmt::join(answer.unchecked, "\n    "));
+  }
   if (answer.verdict == Verdict::refused || answer.notes.empty()) return out;
   out += fmt::format("  {}\n", phrase::limits.in(language));
   for (const Errc note : answer.notes)

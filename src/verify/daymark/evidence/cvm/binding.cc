@@ -49,9 +49,10 @@ struct Layouts {
     const Nonce last(data.begin() + half_size, data.end());
     const Binding plain = plain_nonce();
     Binding out{"key, nonce"};
-    if (!is_zero(last))
+    if (!is_zero(last)) {
       out.nonce = out.gpu_nonce =
           plain.nonce && is_padded(last, *plain.nonce) ? *plain.nonce : last;
+    }
     if (is_padded(data.first(half_size), address)) {
       out.values = {"signing_address"};
     } else if (fingerprint.size() == half_size && begins_with_hash({address, fingerprint})) {
@@ -75,9 +76,10 @@ struct Layouts {
         return Binding{"hash of nonce and key", nonce, first, {"e2e_pubkey"}};
     }
     Binding out = plain_nonce();
-    if (std::ranges::any_of(nonces, [&](const Nonce& one) { return one != first; }))
+    if (std::ranges::any_of(nonces, [&](const Nonce& one) { return one != first; })) {
       out.consistency =
           fail(out.nonce.value_or(first) == first ? errc::answer_key : errc::answer_key_unknown);
+    }
     return out;
   }
 

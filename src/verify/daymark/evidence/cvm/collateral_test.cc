@@ -70,7 +70,7 @@ TEST(VendorCollateral, AddsNothingFromADamagedFile) {
 
 TEST(VendorCollateral, ListsOtherFilesOfADirectoryButRejectsThemByName) {
   const auto directory = TemporaryDirectory::make().value();
-  const std::string path = directory.path();
+  const std::string& path = directory.path();
   const std::vector<std::string> notes{path + "/notes.txt"};
   ASSERT_TRUE(make_folder(path + "/amd"));
   ASSERT_TRUE(write_text(path + "/amd/vcek", AmdHost().leaf.der()));

@@ -305,9 +305,10 @@ class AnswerFinder {
     if (nodes_[at].value->key != "pcrs" || group.azure_report.empty() || group.tpm) return;
     group.tpm = parse_tpm_file(bytes_of(parent_of(at).source));
     if (!*group.tpm) return;
-    for (const char* const name : {"message", "signature", "pcrs"})
+    for (const char* const name : {"message", "signature", "pcrs"}) {
       if (const JsonValue* const member = parent_of(at).find(name))
         mark_read(positions_.at(member));
+    }
   }
 
   void add_companion(std::size_t at) {
@@ -345,9 +346,10 @@ class AnswerFinder {
 
 void number_devices(FoundAnswer& answer) {
   std::vector<DeviceReport*> devices;
-  for (EvidenceGroup& group : answer.groups)
+  for (EvidenceGroup& group : answer.groups) {
     for (DeviceReport& device : group.devices)
       devices.push_back(&device);
+  }
   for (std::size_t i = 0; i < devices.size() && devices.size() > 1; ++i)
     devices[i]->name += fmt::format("#{}", i);
 }

@@ -31,7 +31,7 @@ struct DeviceReport {
 /// A JSON object whose hash may be in the report data.
 struct HashedSection {
   std::string path;
-  std::array<Digest, 2> hashes;  ///< Of its exact text, and of that without white space.
+  std::array<Digest, 2> hashes{};  ///< Of its exact text, and of that without white space.
 };
 
 /// One quote with all that belongs to it, or the devices that belong to no quote.

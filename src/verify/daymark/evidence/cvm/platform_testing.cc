@@ -36,9 +36,10 @@ EVP_PKEY* key_named(const std::string& name) {
   KeyOwner& key = keys[name];
   if (!key && name.starts_with("rsa"))
     key.reset(EVP_PKEY_Q_keygen(nullptr, nullptr, "RSA", std::size_t{2048}));
-  if (!key)
+  if (!key) {
     key.reset(
         EVP_PKEY_Q_keygen(nullptr, nullptr, "EC", name.starts_with("p384") ? "P-384" : "P-256"));
+  }
   return key.get();
 }
 

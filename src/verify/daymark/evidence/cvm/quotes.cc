@@ -199,9 +199,10 @@ Result<SnpReport> parse_snp_report(ByteView content) {
   out.tcb = content.subspan(0x180, 8);
   out.cpuid = content.subspan(0x188, 3);
   out.chip_id = content.subspan(0x1A0, 64);
-  for (const std::size_t offset : {snp_signed_size, snp_signed_size + snp_number_room})
+  for (const std::size_t offset : {snp_signed_size, snp_signed_size + snp_number_room}) {
     std::ranges::reverse_copy(content.subspan(offset, snp_number_size),
                               std::back_inserter(out.signature));
+  }
   return out;
 }
 

@@ -50,28 +50,29 @@ TEST(SimulatedQuotes, AreRefusedWithAnySignedByteChanged) {
 
 TEST(SimulatedQuotes, AreRefusedUnderTheBuiltInRoots) {
   const VendorRoots roots = VendorRoots::built_in().value();
-  for (const Request& request : {request_for(IntelHost()), request_for(AmdHost())})
+  for (const Request& request : {request_for(IntelHost()), request_for(AmdHost())}) {
     EXPECT_EQ(verdict_on_quote(request.files[0], {roots, collateral_of(request), test_time}),
               Verdict::refused);
+  }
 }
 
 struct CvmRecordings : ::testing::Test {
   void SetUp() override {
     const char* const root = std::getenv("DAYMARK_VECTORS");  // NOLINT(concurrency-mt-unsafe)
-    if (root == nullptr) GTEST_SKIP() << "DAYMARK_VECTORS names no folder";
-    folder = std::string(root) + "/evidence/cvm/";
+    if (root == nullptr) GTEST_SKIP() << "DAYMARK_VECTORS names no directory";
+    directory = std::string(root) + "/evidence/cvm/";
     cases = Json::parse(read("cases.json"));
     ASSERT_EQ(cases.size(), 31U);
   }
 
   [[nodiscard]] std::string read(const std::string& name) const {
-    return std::string(text_of(read_file(folder + name).value()));
+    return std::string(text_of(read_file(directory + name).value()));
   }
 
   [[nodiscard]] Collateral collateral_for(const Json& one) const {
     std::vector<std::string> paths;
     for (const char* const member : {"collateral", "certificate", "crl"})
-      if (one.contains(member)) paths.push_back(folder + one.value(member, ""));
+      if (one.contains(member)) paths.push_back(directory + one.value(member, ""));
     return read_collateral(paths).value();
   }
 
@@ -81,7 +82,7 @@ struct CvmRecordings : ::testing::Test {
     const std::string nonce = one.value("nonce", one["facts"].value("tpm_nonce", ""));
     if (!nonce.empty()) question.challenge = Challenge::from_text(nonce).value();
     if (one.contains("event_log"))
-      question.tpm_parts.log = read_file(folder + one.value("event_log", "")).value();
+      question.tpm_parts.log = read_file(directory + one.value("event_log", "")).value();
     const std::string evidence = read(one["evidence"]);
     const std::string gpus = one.contains("gpus") ? read(one["gpus"]) : "";
     std::vector<NamedContent> files{{"evidence", bytes_of(evidence)}};
@@ -93,7 +94,7 @@ struct CvmRecordings : ::testing::Test {
     return find_answer("evidence", bytes_of(read(one["evidence"]))).value().groups.at(0);
   }
 
-  std::string folder;
+  std::string directory;
   Json cases;
 };
 
@@ -266,7 +267,8 @@ auto compare_list(const RevocationList& ours) {
 TEST_F(CvmRecordings, CertificatesAndListsAreReadAsOpenSslReadsThem) {
   const ErrorQueueGuard errors;
   Collateral all =
-      read_collateral(std::vector{folder + "intel", folder + "amd", folder + "snp"}).value();
+      read_collateral(std::vector{directory + "intel", directory + "amd", directory + "snp"})
+          .value();
   for (const std::string& file : all.skipped_files)
     EXPECT_TRUE(file.ends_with(".bin")) << file;
   for (const Json& one : cases) {

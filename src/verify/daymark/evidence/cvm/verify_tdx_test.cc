@@ -29,9 +29,10 @@ TEST(TdxVerifier, ChecksVersionTypesAndVendor) {
 TEST(TdxVerifier, ChecksLengthsAndIgnoresPadding) {
   const std::string quote = tdx_quote("");
   EXPECT_EQ(Request{{padded(quote, 8000)}}.outcome(), "genuine");
-  for (const std::size_t length : {632U, 766U, 1218U, 1254U})
+  for (const std::size_t length : {632U, 766U, 1218U, 1254U}) {
     EXPECT_EQ(Request{{flipped(padded(quote, 8000), length)}}.outcome(), "refused cvm_malformed")
         << length;
+  }
   for (const std::size_t type : {764U, 1252U})
     EXPECT_EQ(Request{{flipped(quote, type)}}.outcome(), "undecided cvm_unsupported") << type;
   for (const std::size_t size : {48UL, 632UL, 1000UL, quote.size() - 1})
@@ -300,9 +301,10 @@ TEST(TdxVerifier, ReplaysBothLogsForEachRegister) {
       EXPECT_EQ((Request{.files = {host.quote()}, .log = log}.outcome()), outcome) << changed;
     }
   }
-  for (const std::string& log : {std::string(), std::string("text"), boot.ccel.substr(0, 200)})
+  for (const std::string& log : {std::string(), std::string("text"), boot.ccel.substr(0, 200)}) {
     EXPECT_EQ((Request{.files = {tdx_quote("")}, .log = log}.outcome()),
               "undecided cvm_log_unreadable");
+  }
 }
 
 }  // namespace

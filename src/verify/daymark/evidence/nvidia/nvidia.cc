@@ -120,10 +120,11 @@ class Hearing {
     if (evidence_.stated_nonce && *evidence_.stated_nonce != report.requester_nonce) {
       if (!evidence_.is_nonce_inherited)
         return noted(question, Result<void>(fail(errc::evidence_nonce, field::stated_nonce)));
-      if (!options_.nonce)
+      if (!options_.nonce) {
         verdict_.facts.push_back(
             {"stated nonce",
              "it differs from the nonce in the report, and freshness is not shown"});
+      }
     }
     if (!options_.nonce) {
       note(question, Finding::not_judged);

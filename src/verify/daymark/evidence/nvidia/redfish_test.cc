@@ -84,7 +84,8 @@ TEST(Redfish, BothCertificatesOfTheRootKeyArePinned) {
 TEST(Redfish, ReadsTheResponseOfTheAction) {
   expect_redfish_response_verifies(bytes_of_hex(shipped_nvidia_file("h100-550.90.07/report.hex")),
                                    shipped_nvidia_file("h100-550.90.07/chain.pem"));
-  EXPECT_FALSE(parse_evidence_json(R"({"evidence": "AAAA", "SignedMeasurements": "BBBB"})"));
+  const auto both = parse_evidence_json(R"({"evidence": "AAAA", "SignedMeasurements": "BBBB"})");
+  EXPECT_EQ(both.value().size(), 2U) << "Neither report may hide the other.";
 }
 
 TEST(Redfish, RealChainsAndARealBlackwellReport) {

@@ -86,6 +86,10 @@ bool remove_unrelated(const cvm::AnswerVerdict& verdict, evidence::Question& que
   return true;
 }
 
+Digest signer_of_item(const evidence::EvidenceVerdict& item) {
+  return item.device ? item.device->certified.device : Digest{};
+}
+
 /// Only check_report can construct a proof. The verdict has already bound each report's own nonce,
 /// which some clouds derive, to the expected one.
 Result<std::vector<CloudGpu>> prove_gpus(const CloudAnswers::Files& files,
@@ -102,9 +106,7 @@ Result<std::vector<CloudGpu>> prove_gpus(const CloudAnswers::Files& files,
       if (checked.basis.shown() == 0) return fail(checked.verdict.reason);
       const evidence::GenuineDevice& device = *checked.verdict.device;
       if (left.erase(device.certified.device) == 0) continue;
-      const auto item = std::ranges::find_if(verdict.items, [&](const auto& other) {
-        return other.device && other.device->certified.device == device.certified.device;
-      });
+      const auto item = std::ranges::find(verdict.items, device.certified.device, signer_of_item);
       out.push_back({*item, checked.basis,
                      std::make_shared<const SignedMeasurements>(measurements_of(device, report))});
     }
