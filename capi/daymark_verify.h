@@ -21,10 +21,9 @@ extern "C" {
 
 /* What a call returns. The JSON says the rest: the same as `daymark … --json` prints. */
 enum {
-  DAYMARK_HOLDS = 0,   /* evidence: genuine; bundle: verified under the given fingerprint */
-  DAYMARK_REFUSED = 1, /* something does not hold; the JSON names it */
-  /* NOLINTNEXTLINE(readability-identifier-naming): a released name */
-  DAYMARK_UNDECIDED = 2, /* trust or collateral is missing, or the form cannot be read */
+  DAYMARK_HOLDS = 0,     /* evidence: genuine; bundle: verified under the given fingerprint */
+  DAYMARK_REFUSED = 1,   /* something does not hold; the JSON names it */
+  DAYMARK_UNDECIDED = 2, /* consistent, but whom to trust was not said */
   DAYMARK_MISUSE = 3,    /* the request is not well-formed; no JSON */
   DAYMARK_FAILED = 4     /* no memory, or the library is broken; no JSON */
 };
@@ -97,7 +96,8 @@ struct daymark_model_request {
 };
 
 /* Returns one verdict on all the evidence. Accept it only on DAYMARK_HOLDS. Unless the result is
- * DAYMARK_MISUSE or DAYMARK_FAILED, *json is a string that you must pass to daymark_free. */
+ * DAYMARK_MISUSE or DAYMARK_FAILED, *json is a string that you must pass to daymark_free.
+ * Missing collateral and an unknown format also give DAYMARK_UNDECIDED. */
 int daymark_verify_evidence(const struct daymark_evidence_request* request, char** json);
 
 /* Judges a bundle. fingerprint: 32 bytes, the charter that you trust, or NULL: then a bundle that
