@@ -86,6 +86,7 @@ async function verifyAnswers(page: Page) {
   await sees(page, /^old.list: /);
   await press(page, 'Remove old.list');
   await add(page, 'Stocktake files', 's.list', 's.challenge', 'node1.answer', 'node2.answer');
+  await sees(page, 'node1.answer');
   await add(page, 'Stocktake files', 'old.challenge');
   await sees(page, 'You have added 2 challenges');
   await leaveAndReturn(page);

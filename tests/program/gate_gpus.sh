@@ -41,7 +41,8 @@ check_jobs() {
 
 check_suspension() {
   local keys=$DAYMARK_HOME/law/keys
-  inside train.service python3 -c 'import os, signal; os.open("/dev/nvidia0", os.O_PATH); signal.pause()' 2>/dev/null &
+  inside train.service python3 -uc 'import os, signal; print(os.open("/dev/nvidia0", os.O_PATH)); signal.pause()' >"$work/held" 2>/dev/null &
+  eventually "the service holds its GPU" test -s "$work/held"
   succeeds timed order draft suspend --chip gpu1 --for 12h --reason test --out "$work/order"
   succeeds timed order sign "$work/order" --key "$keys/regulator.key" --key "$keys/maker.key"
   succeeds timed order submit "$work/order"
