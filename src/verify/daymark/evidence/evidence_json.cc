@@ -86,10 +86,9 @@ void collect_reports(const JsonValue& value, const ReportContext& around,
     if (number > evidence_items_max) return;
     if (!holds_report(child)) {
       collect_reports(child, inner, out);
-      if (lists_devices && out.size() == number && child.kind == JsonValue::Kind::object) {
-        out.push_back(
-            {fail(errc::evidence_json, field::evidence_item, number), &child, &value, {}});
-      }
+      const auto no_report = fail(errc::evidence_json, field::evidence_item, number);
+      if (lists_devices && out.size() == number && child.kind == JsonValue::Kind::object)
+        out.push_back({no_report, &child, &value, {}});
       continue;
     }
     ReportContext own = inner;
