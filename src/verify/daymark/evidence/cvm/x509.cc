@@ -144,13 +144,25 @@ KeyOwner p256_key(ByteView point) {
 
 }  // namespace
 
+SigningKey SigningKey::prepare(Kind kind, EVP_PKEY* key) {
+  if (key == nullptr) return {};
+  KeyContextOwner context(EVP_PKEY_CTX_new_from_pkey(nullptr, key, nullptr));
+  if (!context || EVP_PKEY_verify_init(context.get()) != 1) return {};
+  if (kind == Kind::rsa &&
+      (EVP_PKEY_CTX_set_rsa_padding(context.get(), RSA_PKCS1_PSS_PADDING) != 1 ||
+       EVP_PKEY_CTX_set_signature_md(context.get(), EVP_sha384()) != 1))
+    return {};
+  SigningKey out;
+  out.kind_ = kind;
+  out.context_ = std::move(context);
+  return out;
+}
+
 SigningKey SigningKey::from_point(ByteView point) {
   const ErrorQueueGuard errors;
-  SigningKey out;
-  out.kind_ = point.size() == 64 ? Kind::p256 : Kind::p384;
-  if (point.size() == 64) out.key_ = p256_key(point);
-  if (point.size() == 96) out.key_ = ec_public_key("P-384", point.first(48), point.last(48));
-  return out;
+  if (point.size() == 64) return prepare(Kind::p256, p256_key(point).get());
+  if (point.size() != 96) return {};
+  return prepare(Kind::p384, ec_public_key("P-384", point.first(48), point.last(48)).get());
 }
 
 SigningKey SigningKey::from_spki(ByteView spki) {
@@ -160,25 +172,20 @@ SigningKey SigningKey::from_spki(ByteView spki) {
   if (bits->front() == uncompressed_point) return from_point(bits->subspan(1));
   const ErrorQueueGuard errors;
   const Byte* at = bits->data();
-  SigningKey out;
-  out.key_ = KeyOwner(d2i_PublicKey(EVP_PKEY_RSA, nullptr, &at, static_cast<long>(bits->size())));
-  return out;
+  const KeyOwner key(d2i_PublicKey(EVP_PKEY_RSA, nullptr, &at, static_cast<long>(bits->size())));
+  return prepare(Kind::rsa, key.get());
 }
 
 bool SigningKey::verifies(ByteView message, ByteView signature) const {
   const ErrorQueueGuard errors;
-  const DigestContextOwner context(EVP_MD_CTX_new());
+  const KeyContextOwner context(context_ ? EVP_PKEY_CTX_dup(context_.get()) : nullptr);
   const EVP_MD* const hash = kind_ == Kind::p256 ? EVP_sha256() : EVP_sha384();
-  EVP_PKEY_CTX* settings = nullptr;
-  if (!key_ || !context ||
-      EVP_DigestVerifyInit(context.get(), &settings, hash, nullptr, key_.get()) != 1)
-    return false;
-  if (kind_ == Kind::rsa && EVP_PKEY_CTX_set_rsa_padding(settings, RSA_PKCS1_PSS_PADDING) != 1)
-    return false;
-  // Otherwise OpenSSL copies the context, so that it could be used again.
-  EVP_MD_CTX_set_flags(context.get(), EVP_MD_CTX_FLAG_FINALISE);
-  return EVP_DigestVerify(context.get(), signature.data(), signature.size(), message.data(),
-                          message.size()) == 1;
+  ByteArray<EVP_MAX_MD_SIZE> digest{};
+  unsigned size = 0;
+  return context &&
+         EVP_Digest(message.data(), message.size(), digest.data(), &size, hash, nullptr) == 1 &&
+         EVP_PKEY_verify(context.get(), signature.data(), signature.size(), digest.data(), size) ==
+             1;
 }
 
 bool SigningKey::verifies_pair(ByteView message, ByteView signature) const {

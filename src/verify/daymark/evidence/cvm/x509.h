@@ -14,7 +14,8 @@
 #include "daymark/base/result.h"
 #include "daymark/base/units.h"
 
-struct evp_pkey_st;  // NOLINT(readability-identifier-naming): OpenSSL's EVP_PKEY
+struct evp_pkey_ctx_st;  // NOLINT(readability-identifier-naming): OpenSSL's EVP_PKEY_CTX
+struct evp_pkey_st;      // NOLINT(readability-identifier-naming): OpenSSL's EVP_PKEY
 
 namespace daymark::evidence::cvm {
 
@@ -35,8 +36,11 @@ class SigningKey {
  private:
   enum class Kind : unsigned char { p256, p384, rsa };
 
+  static SigningKey prepare(Kind kind, evp_pkey_st* key);
+
   Kind kind_ = Kind::rsa;
-  std::shared_ptr<evp_pkey_st> key_;
+  /// Each check uses a copy, which is faster than setting one up and is safe from several threads.
+  std::shared_ptr<const evp_pkey_ctx_st> context_;
 };
 
 /// What certificates and revocation lists have in common. All views point into `der`.
