@@ -16,7 +16,7 @@ Verdict verdict_for(Errc failure) {
       errc::snp_certificate_missing, errc::snp_issuer_unknown,    errc::answer_nonce_unknown,
       errc::answer_key_unknown,      errc::answer_unlinked,       errc::evidence_form,
       errc::evidence_json,           errc::evidence_json_limit,   errc::evidence_items,
-      errc::evidence_service_answer, errc::hex_malformed};
+      errc::evidence_service_answer, errc::hex_malformed,         errc::snp_signer_unclear};
   return std::ranges::count(open, failure) != 0 ? Verdict::undecided : Verdict::refused;
 }
 

@@ -11,6 +11,9 @@ namespace daymark::evidence::cvm {
 namespace {
 
 constexpr std::size_t tdx_header_size = 48;
+constexpr std::size_t snp_key_kind_offset = 0x48;
+constexpr std::size_t snp_tcb_offset = 0x180;
+constexpr std::size_t snp_chip_id_offset = 0x1A0;
 constexpr std::size_t snp_signed_size = 0x2A0;
 /// A report has room for numbers of 72 bytes, of which P-384 uses 48.
 constexpr std::size_t snp_number_room = 72;
@@ -184,7 +187,7 @@ Result<PckPlatform> parse_pck_platform(const VendorCertificate& pck) {
 Result<SnpReport> parse_snp_report(ByteView content) {
   if (content.size() < snp_report_size) return fail(errc::cvm_truncated);
   if (!has_snp_signature(content)) return fail(errc::cvm_malformed);
-  const unsigned key_kind = number_at<std::uint32_t>(content, 0x48) >> 2U & 7U;
+  const unsigned key_kind = number_at<std::uint32_t>(content, snp_key_kind_offset) >> 2U & 7U;
   SnpReport out;
   out.is_supported = has_snp_header(content) && key_kind <= 1;
   out.version = number_at<std::uint32_t>(content, 0);
@@ -196,9 +199,9 @@ Result<SnpReport> parse_snp_report(ByteView content) {
   out.report_data = content.subspan(0x50, 64);
   out.measurements = {{"measurement", content.subspan(0x90, 48)},
                       {"host_data", content.subspan(0xC0, 32)}};
-  out.tcb = content.subspan(0x180, 8);
+  out.tcb = content.subspan(snp_tcb_offset, 8);
   out.cpuid = content.subspan(0x188, 3);
-  out.chip_id = content.subspan(0x1A0, 64);
+  out.chip_id = content.subspan(snp_chip_id_offset, 64);
   for (const std::size_t offset : {snp_signed_size, snp_signed_size + snp_number_room}) {
     std::ranges::reverse_copy(content.subspan(offset, snp_number_size),
                               std::back_inserter(out.signature));
@@ -209,14 +212,27 @@ Result<SnpReport> parse_snp_report(ByteView content) {
 std::vector<SnpComponent> snp_components(const SnpReport& report, std::string_view product) {
   const ByteView tcb = report.tcb;
   if (product == "Turin") {
-    return {{"fmc", 9, tcb[0]},
-            {"boot_loader", 1, tcb[1]},
-            {"tee", 2, tcb[2]},
-            {"snp", 3, tcb[3]},
-            {"microcode", 8, tcb[7]}};
+    return {{"fmc", 9, 0, tcb[0]},
+            {"boot_loader", 1, 1, tcb[1]},
+            {"tee", 2, 2, tcb[2]},
+            {"snp", 3, 3, tcb[3]},
+            {"microcode", 8, 7, tcb[7]}};
   }
-  return {
-      {"boot_loader", 1, tcb[0]}, {"tee", 2, tcb[1]}, {"snp", 3, tcb[6]}, {"microcode", 8, tcb[7]}};
+  return {{"boot_loader", 1, 0, tcb[0]},
+          {"tee", 2, 1, tcb[1]},
+          {"snp", 3, 6, tcb[6]},
+          {"microcode", 8, 7, tcb[7]}};
+}
+
+std::vector<Byte> with_key_fields(const SnpReport& report, Byte key_flags, ByteView chip_id,
+                                  std::span<const SnpComponent> tcb) {
+  std::vector<Byte> out(report.signed_part.begin(), report.signed_part.end());
+  out.at(snp_key_kind_offset) = key_flags;
+  for (const SnpComponent& component : tcb)
+    out.at(snp_tcb_offset + component.position) = static_cast<Byte>(component.version);
+  for (std::size_t i = 0; i < report.chip_id.size(); ++i)
+    out.at(snp_chip_id_offset + i) = i < chip_id.size() ? chip_id[i] : Byte{0};
+  return out;
 }
 
 std::optional<AzureReport> parse_azure_report(ByteView content) {

@@ -91,12 +91,19 @@ struct SnpReport {
 struct SnpComponent {
   std::string_view name;  ///< As in a policy's "snp_min_tcb".
   char extension;         ///< The last number of its OID in AMD's certificates.
+  std::size_t position;   ///< In SnpReport::tcb.
   unsigned version;
 };
 
 /// `product` is "Milan", "Genoa" or "Turin".
 [[nodiscard]] std::vector<SnpComponent> snp_components(const SnpReport& report,
                                                        std::string_view product);
+
+/// Returns the signed part with other values in the fields that name the key. Zeros pad `chip_id`.
+/// In `key_flags`, 4 means a VLEK, and 1 that the guest has an author key.
+[[nodiscard]] std::vector<Byte> with_key_fields(const SnpReport& report, Byte key_flags,
+                                                ByteView chip_id,
+                                                std::span<const SnpComponent> tcb);
 
 /// What Azure's paravisor stores in the virtual TPM.
 struct AzureReport {

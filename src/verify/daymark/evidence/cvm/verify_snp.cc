@@ -38,6 +38,11 @@ bool is_report_key(const VendorCertificate& certificate) {
          (certificate.common_name == "SEV-VCEK" || certificate.common_name == "SEV-VLEK");
 }
 
+std::optional<unsigned> version_in(const VendorCertificate& certificate,
+                                   const SnpComponent& component) {
+  return small_integer(der_content(amd_extension(certificate, {3, component.extension})));
+}
+
 Result<void> check_certificate_fits(const VendorCertificate& certificate, const SnpReport& report) {
   if (report.is_signed_by_vlek != (certificate.common_name == "SEV-VLEK"))
     return fail(errc::snp_other_chip);
@@ -49,11 +54,44 @@ Result<void> check_certificate_fits(const VendorCertificate& certificate, const 
       return fail(errc::snp_other_chip);
   }
   for (const SnpComponent& component : snp_components(report, product_in(certificate))) {
-    if (small_integer(der_content(amd_extension(certificate, {3, component.extension}))) !=
-        component.version)
-      return fail(errc::snp_other_tcb);
+    if (version_in(certificate, component) != component.version) return fail(errc::snp_other_tcb);
   }
   return ok();
+}
+
+/// Whether the signature is valid once the report names this certificate's key.
+bool signed_original(const VendorCertificate& certificate, const SnpReport& report) {
+  std::vector<SnpComponent> tcb = snp_components(report, product_in(certificate));
+  for (SnpComponent& component : tcb)
+    component.version = version_in(certificate, component).value_or(0);
+  const bool is_vlek = certificate.common_name == "SEV-VLEK";
+  const SigningKey key = SigningKey::from_spki(certificate.spki);
+  for (const ByteView chip :
+       {is_vlek ? report.chip_id : amd_extension(certificate, {4}), ByteView()}) {
+    for (const unsigned author_key : {0U, 1U}) {
+      const auto flags = static_cast<Byte>((is_vlek ? 4U : 0U) | author_key);
+      if (key.verifies_pair(with_key_fields(report, flags, chip, tcb), report.signature))
+        return true;
+    }
+  }
+  return false;
+}
+
+/// A changed chip ID or TCB would otherwise look like a missing certificate. To limit the work,
+/// only the certificates with the most similar chip IDs are tried.
+bool has_changed_key_fields(const SnpReport& report,
+                            std::vector<const VendorCertificate*> candidates) {
+  constexpr std::size_t candidates_max = 8;
+  std::ranges::stable_sort(candidates, std::greater(), [&](const VendorCertificate* one) {
+    const ByteView chip = amd_extension(*one, {4});
+    std::size_t same = 0;
+    for (std::size_t i = 0; i < report.chip_id.size(); ++i)
+      if (report.chip_id[i] == (i < chip.size() ? chip[i] : 0)) ++same;
+    return same;
+  });
+  candidates.resize(std::min(candidates.size(), candidates_max));
+  return std::ranges::any_of(
+      candidates, [&](const VendorCertificate* one) { return signed_original(*one, report); });
 }
 
 Result<void> check_guest_policy(const SnpReport& report) {
@@ -100,7 +138,9 @@ class SnpChecks {
  private:
   Result<void> find_report_key() {
     const bool names_chip = !report_.is_signed_by_vlek && !is_zero(report_.chip_id);
-    Errc problem = errc::snp_certificate_missing;
+    std::optional<Errc> problem;
+    bool has_fitting = false;
+    std::vector<const VendorCertificate*> candidates;
     for (const auto& [certificate, source] : certificates_) {
       if (!is_report_key(*certificate)) continue;
       const Result<void> fits = root_of(*certificate) == nullptr
@@ -114,8 +154,12 @@ class SnpChecks {
       const bool is_meant = source == CollateralSource::named || (fits && names_chip);
       if (is_meant && problem != errc::cvm_signature)
         problem = fits ? errc::cvm_signature : fits.error().code;
+      has_fitting = has_fitting || fits.has_value();
+      if (root_of(*certificate) != nullptr) candidates.push_back(certificate);
     }
-    return fail(problem);
+    if (problem) return fail(*problem);
+    if (has_changed_key_fields(report_, std::move(candidates))) return fail(errc::cvm_signature);
+    return fail(has_fitting ? errc::snp_signer_unclear : errc::snp_certificate_missing);
   }
 
   [[nodiscard]] const VendorCertificate* root_of(const VendorCertificate& leaf) const {

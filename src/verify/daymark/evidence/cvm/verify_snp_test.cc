@@ -104,6 +104,34 @@ TEST(SnpVerifier, FindsItsCertificateAmongOthersOrInTheAnswer) {
   EXPECT_EQ(request.outcome(), "genuine");
 }
 
+TEST(SnpVerifier, RefusesAChangedReportWithADirectoryOfCertificates) {
+  for (const AmdHost& host : {AmdHost(), AmdHost("Turin"), AmdHost("Genoa", true)}) {
+    Request request = request_for(host);
+    request.source = CollateralSource::collection;
+    ASSERT_EQ(request.outcome(), "genuine");
+    for (const std::size_t at : {0x48U, 0x180U, 0x187U, 0x1A0U, 0x1DFU}) {
+      for (const int bits : {1, 4, 0xFF}) {
+        Request changed = request;
+        changed.files[0][at] = static_cast<char>(changed.files[0][at] ^ bits);
+        EXPECT_EQ(changed.outcome(), "refused cvm_signature") << at << " " << bits;
+      }
+    }
+  }
+}
+
+TEST(SnpVerifier, AccusesNoReportWhoseCertificateMayBeMissing) {
+  for (const bool is_vlek : {false, true}) {
+    AmdHost host("Genoa", is_vlek);
+    host.report_key = "p384 other";
+    if (!is_vlek) ++host.body[0x187];  // A firmware update gives the chip a new key.
+    Request request = request_for(host);
+    EXPECT_EQ(request.verify().verdict, Verdict::refused);
+    request.source = CollateralSource::collection;
+    EXPECT_EQ(request.outcome(),
+              is_vlek ? "undecided snp_signer_unclear" : "undecided snp_certificate_missing");
+  }
+}
+
 TEST(SnpVerifier, ChecksTheGuestPolicyAndRevocation) {
   AmdHost host;
   EXPECT_TRUE(request_for(host).verify().notes.contains(errc::note_amd_revocation));
