@@ -43,7 +43,7 @@ struct daymark_evidence_request {
   size_t reference_count;
   struct daymark_bytes nonce; /* the challenge that you drew: 8 to 64 bytes, 32 for reports */
   struct daymark_bytes key;   /* PEM or JWK: who signed a token or attestation */
-  int64_t as_of_ms;           /* Unix time that certificates must hold at */
+  int64_t as_of_ms;           /* required: the Unix time in milliseconds to verify at */
   /* From here on: later than the first form, which is taken by its size. */
   const struct daymark_bytes* answers; /* revocation answers (OCSP: DER, or base64 of it) */
   size_t answer_count;
@@ -97,7 +97,8 @@ struct daymark_model_request {
 
 /* Returns one verdict on all the evidence. Accept it only on DAYMARK_HOLDS. Unless the result is
  * DAYMARK_MISUSE or DAYMARK_FAILED, *json is a string that you must pass to daymark_free.
- * Missing collateral and an unknown format also give DAYMARK_UNDECIDED. */
+ * Missing collateral and an unknown format also give DAYMARK_UNDECIDED. A nonce or policy of size 0
+ * means that you have none, so check that a file which you read for one was not empty. */
 int daymark_verify_evidence(const struct daymark_evidence_request* request, char** json);
 
 /* Judges a bundle. fingerprint: 32 bytes, the charter that you trust, or NULL: then a bundle that

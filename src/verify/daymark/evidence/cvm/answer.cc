@@ -2,7 +2,9 @@
 
 #include <algorithm>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/cvm/binding.h"
 #include "daymark/evidence/cvm/errors.h"
@@ -23,6 +25,35 @@ EvidenceVerdict unreadable(std::string name, Error reason, UnixMillis as_of) {
   out.reason = reason;
   out.as_of = as_of;
   out.grounds.push_back({"form", Finding::unknown});
+  return out;
+}
+
+/// Recognises the usual mistakes in saving an answer. Returns an empty text for any other file.
+std::string_view mistake_in(ByteView content) {
+  const std::string saved = plain_text(content);
+  const std::string_view text = trim(saved, " \t\r\n");
+  if (text.empty()) return "it is empty";
+  if (text.starts_with("\x1f\x8b")) return "it is compressed with gzip";
+  if (ascii_lower(text.substr(0, 256)).contains("<html"))
+    return "it is a web page, perhaps with an error message";
+  if (text.starts_with("data:")) return "it is an event stream; save only the JSON";
+  if (text.starts_with("{'") || text.starts_with("[{'"))
+    return "it is in Python's notation; save it with json.dump";
+  if (!opens_json(text)) return {};
+  if (!text.ends_with('}') && !text.ends_with(']'))
+    return "it is cut off, or other text follows the JSON";
+  if (text.contains("}\n{") || text.contains("}\r\n{"))
+    return "it has several JSON documents; save each in its own file";
+  return JsonTree::parse(text) ? "it is valid JSON, perhaps with an error message" : "";
+}
+
+EvidenceVerdict unreadable_file(const NamedContent& file, Error reason, UnixMillis as_of) {
+  EvidenceVerdict out = unreadable(file.name, reason, as_of);
+  if (reason.code == errc::evidence_json_limit || reason.code == errc::evidence_items) return out;
+  const std::string_view mistake = mistake_in(file.content);
+  if (mistake.empty()) return out;
+  out.facts.push_back({"content", std::string(mistake)});
+  if (reason.code == errc::hex_malformed) out.reason = {errc::evidence_form, no_field, 0};
   return out;
 }
 
@@ -331,6 +362,30 @@ void join_separate_files(std::vector<Result<FoundAnswer>>& files) {
   }
 }
 
+/// A key beside several quotes does not say whose it is, so one of them must commit to it.
+void check_shared_values(const StatedValues& values, AnswerVerdict& out) {
+  EvidenceGroup stated;
+  stated.values = values;
+  StatedValues unbound = values;
+  for (const VmVerdict& vm : out.vms) {
+    if (!vm.quote.claims) continue;
+    for (const Fact& key : vm.keys) {
+      if (values.contains(key.name) && values.at(key.name).text == key.value)
+        unbound.erase(key.name);
+    }
+    const Binding binding =
+        find_binding(vm.quote.claims->report_data, stated, std::nullopt, vm.nonce);
+    for (const std::string& name : binding.values)
+      unbound.erase(name);
+  }
+  for (const auto& [name, value] : unbound) {
+    out.unchecked.push_back(value.path);
+    // As with a single quote, a service may state these without binding them.
+    if (name != "tls_cert_fingerprint" && !name.ends_with("_hash"))
+      out.weigh(Verdict::undecided, {errc::answer_key_unknown, no_field, 0});
+  }
+}
+
 Outcome<AnswerVerdict> verify_groups(FoundAnswer found, const AnswerContext& context) {
   AnswerVerdict out;
   out.unchecked = std::move(found.unread);
@@ -339,6 +394,8 @@ Outcome<AnswerVerdict> verify_groups(FoundAnswer found, const AnswerContext& con
     DAYMARK_TRY(AnswerVerdict part, GroupVerifier(group, context).verify());
     out.add(std::move(part));
   }
+  for (const StatedValues& values : found.shared_values)
+    check_shared_values(values, out);
   return out;
 }
 
@@ -372,7 +429,11 @@ Outcome<void> verify_other_kind(const Verifier& verifier, const NamedContent& fi
       item = unreadable(item.file, {errc::evidence_form, no_field, 0}, item.as_of);
     const Errc reason = item.reason.code;
     const bool is_unread = item.kind == "unknown" && verdict_for(reason) == Verdict::undecided;
-    out.add(is_unread ? unreadable(item.file, item.reason, item.as_of) : std::move(item));
+    if (is_unread) {
+      item = items.size() == 1 ? unreadable_file(file, item.reason, item.as_of)
+                               : unreadable(item.file, item.reason, item.as_of);
+    }
+    out.add(std::move(item));
   }
   if (question.policy != nullptr && !question.policy->vm.images.empty() &&
       out.verdict == Verdict::genuine)
@@ -448,7 +509,7 @@ Outcome<AnswerVerdict> AnswerVerifier::verify(std::span<const NamedContent> file
   out.has_challenge = question.challenge.has_value();
   for (std::size_t i = 0; i < files.size(); ++i) {
     if (!found[i]) {
-      out.add(unreadable(files[i].name, found[i].error(), question.as_of));
+      out.add(unreadable_file(files[i], found[i].error(), question.as_of));
     } else if (found[i]->groups.empty()) {
       DAYMARK_CHECK(verify_other_kind(others_, files[i], full, out));
     } else {

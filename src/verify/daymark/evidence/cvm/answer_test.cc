@@ -350,6 +350,54 @@ TEST(WholeAnswer, ASecondQuoteDoesNotHideASwappedKey) {
   }
 }
 
+TEST(WholeAnswer, AKeyBesideSeveralQuotesMustBeInOneOfThem) {
+  const Json bare{{"first", near_answer()["intel_quote"]}, {"second", hex(tdx_quote(our_nonce))}};
+  const Json listed{{"all", Json::array({near_answer({0}), near_answer({1}, 'Q')})}};
+  for (Json answer : {bare, listed}) {
+    answer["signing_address"] = hex(signing_address);
+    EXPECT_EQ(outcome_of(verdict_on(answer)), "genuine");
+    EXPECT_TRUE(verdict_on(answer).unchecked.empty());
+    answer["signing_address"] = hex(foreign_key);
+    EXPECT_EQ(outcome_of(verdict_on(answer)), "undecided answer_key_unknown");
+    EXPECT_EQ(verdict_on(answer).unchecked, std::vector<std::string>{"a:.signing_address"});
+  }
+}
+
+TEST(WholeAnswer, AnUnrelatedKeyInAWrapperIsOnlyUnchecked) {
+  CloudAnswer answer;
+  answer["/account/signing_address"] = hex(foreign_key);
+  answer["/response/data"] = near_answer();
+  EXPECT_EQ(outcome_of(verdict_on(answer.json)), "genuine");
+  EXPECT_EQ(verdict_on(answer.json).unchecked, std::vector<std::string>{"a:.account"});
+  answer["/signing_address"] = hex(foreign_key);
+  EXPECT_EQ(outcome_of(verdict_on(answer.json)), "refused answer_key");
+}
+
+TEST(WholeAnswer, PaddingDoesNotAnswerANonceOfZeros) {
+  for (const std::size_t size : {8U, 32U}) {
+    const Request request{{tdx_quote(old_nonce)}, std::string(size, '\0')};
+    EXPECT_EQ(request.outcome(), "refused answer_nonce");
+  }
+}
+
+TEST(WholeAnswer, NamesAMistakeInSavingTheFile) {
+  const std::string json = near_answer().dump();
+  const std::map<std::string, std::string> files{{"is empty", "\n"},
+                                                 {"gzip", "\x1f\x8b\x08"},
+                                                 {"web page", "<html>502</html>"},
+                                                 {"event stream", "data: " + json},
+                                                 {"Python", "{'a': None}"},
+                                                 {"cut off", json.substr(0, 99)},
+                                                 {"text follows", json + "200"},
+                                                 {"several JSON", json + "\n" + json},
+                                                 {"is valid JSON", R"({"error": "Unauthorized"})"}};
+  for (const auto& [cause, content] : files) {
+    const AnswerVerdict answer = Request{{content}}.verify();
+    EXPECT_EQ(answer.verdict, Verdict::undecided) << cause;
+    EXPECT_TRUE(to_text(answer, Language::english).contains(cause)) << cause;
+  }
+}
+
 TEST(WholeAnswer, WhatCannotBeReadIsUndecided) {
   for (const char* const place : {"/intel_quote", "/quote", "/cpu/report"}) {
     CloudAnswer answer{near_answer()};

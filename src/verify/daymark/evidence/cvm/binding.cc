@@ -160,8 +160,9 @@ Binding find_binding(ByteView data, const EvidenceGroup& group,
   std::vector<Byte> padded(data.begin(), data.end());
   padded.resize(2 * half_size);
   Layouts layouts{padded, group, {}};
-  if (expected) layouts.nonces.push_back(*expected);
-  // Zeros would match the padding of any quote.
+  // Zeros would match the padding of any quote, so they count only if more than padding has them.
+  if (expected && (!is_zero(*expected) || answered == expected || is_zero(data)))
+    layouts.nonces.push_back(*expected);
   if (answered && !is_zero(*answered)) layouts.nonces.push_back(*answered);
   std::ranges::copy_if(group.nonces, std::back_inserter(layouts.nonces), [](const Nonce& one) {
     return one.size() >= Challenge::least && !is_zero(one);

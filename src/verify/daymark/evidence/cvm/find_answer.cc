@@ -39,6 +39,12 @@ bool claims_to_be_quote(const JsonValue& value, const JsonValue& parent) {
           (value.text.size() >= quote_size_min || parent.find("event_log") != nullptr));
 }
 
+bool is_binding_input(const JsonValue& value) {
+  return !value.text.empty() && value.text.size() <= stated_text_max &&
+         is_among(value.key, {"signing_address", "tls_cert_fingerprint", "tls_key_fp", "hpke_key",
+                              "e2e_pubkey", "gpu_evidence_hash", "nvswitch_evidence_hash"});
+}
+
 /// Azure's report for SEV-SNP contains the quote.
 ByteView quote_in(ByteView content) {
   const std::optional<AzureReport> azure = parse_azure_report(content);
@@ -116,6 +122,10 @@ class AnswerFinder {
     for (std::size_t at = 1; at < nodes_.size(); ++at)
       by_depth.push_back(at);
     std::ranges::stable_sort(by_depth, {}, [&](std::size_t at) { return nodes_[at].depth; });
+    // A key in an object around the quote takes precedence over one elsewhere in a wrapper.
+    std::ranges::stable_partition(by_depth, [&](std::size_t at) {
+      return nodes_[nodes_[at].parent].quote_depth != 0 && is_binding_input(*nodes_[at].value);
+    });
     for (const std::size_t at : by_depth)
       add_companion(at);
     for (const std::size_t at : by_depth)
@@ -129,6 +139,8 @@ class AnswerFinder {
       out.groups.push_back(std::move(group));
     }
     out.unread = unread_paths();
+    for (auto& [container, values] : shared_values_)
+      out.shared_values.push_back(std::move(values));
     return out;
   }
 
@@ -219,13 +231,19 @@ class AnswerFinder {
     return groups_.size() <= answer_quotes_max ? ok() : fail(errc::evidence_json_limit);
   }
 
-  /// Unless it `leaves_lists`, a part of a list's entry belongs to no quote outside that entry.
-  EvidenceGroup& group_of(std::size_t at, bool leaves_lists) {
+  /// Returns the smallest container with a quote, or null. Unless it `leaves_lists`, a part of a
+  /// list's entry belongs to no quote outside that entry.
+  [[nodiscard]] const Node* container_of(std::size_t at, bool leaves_lists) const {
     for (; at != 0 && nodes_[at].quote_depth == 0; at = nodes_[at].parent) {
       const bool stays = !leaves_lists || nodes_[at].names_quote;
-      if (stays && parent_of(at).kind == JsonValue::Kind::array) return groups_.back();
+      if (stays && parent_of(at).kind == JsonValue::Kind::array) return nullptr;
     }
-    return groups_[nodes_[at].group.value_or(groups_.size() - 1)];
+    return nodes_[at].quote_depth == 0 ? nullptr : &nodes_[at];
+  }
+
+  EvidenceGroup& group_of(std::size_t at, bool leaves_lists) {
+    const Node* const container = container_of(at, leaves_lists);
+    return container != nullptr && container->group ? groups_[*container->group] : groups_.back();
   }
 
   /// A report that is repeated within one list is kept, so that the verifier refuses it.
@@ -269,14 +287,13 @@ class AnswerFinder {
                                    {crypto::sha256(bytes_of(value.source)),
                                     crypto::sha256(bytes_of(without_json_space(value.source)))}};
     }
-    const bool is_input =
-        is_among(value.key, {"signing_address", "tls_cert_fingerprint", "tls_key_fp", "hpke_key",
-                             "e2e_pubkey", "gpu_evidence_hash", "nvswitch_evidence_hash"});
-    if (!is_input || value.text.empty() || value.text.size() > stated_text_max ||
-        group.values.contains(value.key))
-      return false;
-    group.values[value.key] = {path_of(at), value.text,
-                               value.bytes().value_or(std::vector<Byte>())};
+    return add_binding_input(at, group.values);
+  }
+
+  bool add_binding_input(std::size_t at, StatedValues& values) const {
+    const JsonValue& value = *nodes_[at].value;
+    if (!is_binding_input(value) || values.contains(value.key)) return false;
+    values[value.key] = {path_of(at), value.text, value.bytes().value_or(std::vector<Byte>())};
     return true;
   }
 
@@ -314,7 +331,10 @@ class AnswerFinder {
   void add_companion(std::size_t at) {
     const JsonValue& value = *nodes_[at].value;
     EvidenceGroup& group = group_of(at, false);
-    if (!group.quote_path.empty() || !group.devices.empty()) {
+    const Node* const container = container_of(at, false);
+    if (container != nullptr && !container->group && is_binding_input(value)) {
+      if (add_binding_input(at, shared_values_[container])) mark_read(at);
+    } else if (!group.quote_path.empty() || !group.devices.empty()) {
       if (add_stated_value(at, group)) mark_read(at);
     }
     if (nodes_[at].is_read) return;
@@ -342,6 +362,7 @@ class AnswerFinder {
   std::vector<Node> nodes_;
   std::map<const JsonValue*, std::size_t> positions_;
   std::vector<EvidenceGroup> groups_;
+  std::map<const Node*, StatedValues> shared_values_;
 };
 
 void number_devices(FoundAnswer& answer) {

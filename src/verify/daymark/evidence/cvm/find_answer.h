@@ -22,6 +22,9 @@ struct StatedValue {
   std::vector<Byte> bytes;
 };
 
+/// The values are listed by the names of their members.
+using StatedValues = std::map<std::string, StatedValue, std::less<>>;
+
 struct DeviceReport {
   std::string name;  ///< The file, with "#N" if it has several reports.
   std::string path;
@@ -47,13 +50,15 @@ struct EvidenceGroup {
   std::vector<DeviceReport> devices;
   std::vector<std::vector<Byte>> nonces;  ///< Those that the answer states, nearest first.
   std::map<std::vector<Byte>, std::string> nonce_paths;
-  std::map<std::string, StatedValue, std::less<>> values;  ///< By the name of their member.
+  StatedValues values;
   std::map<std::string, HashedSection, std::less<>> sections;
 };
 
 struct FoundAnswer {
   std::vector<EvidenceGroup> groups;  ///< It is empty if nothing in the file can be read.
   std::vector<std::string> unread;    ///< The paths of the largest parts that are in no group.
+  /// What each object states that is equally near to several quotes.
+  std::vector<StatedValues> shared_values;
 
   [[nodiscard]] bool has_quote() const;
 };
