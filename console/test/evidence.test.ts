@@ -93,6 +93,10 @@ test("attestation: a cloud's answer, and a quote with a GPU file in Chinese", { 
       'Physical attacks',
     );
     await inspect(page, 'attestation');
+    await addJson(page, 'Policy', 'drivers.json', { drivers: ['1.2.3'] });
+    await verify(page, 'Refused as of');
+    assert.match(await page.locator('.card', { hasText: 'rtmr3' }).first().innerText(), /Genuine/);
+    await press(page, 'Remove drivers.json');
     await field(page, 'Verification time').fill('2026-12-01T00:00');
     await verify(page, 'Undecided as of', 'with “Verification time”');
     await field(page, 'Event log').setInputFiles(`${recordings}/tdx/other-boot.ccel`);

@@ -76,6 +76,22 @@ async function createChallenge(page: Page) {
   await inspect(page, 'stocktake-new');
 }
 
+/** The file is read only after the user has left the screen and returned. */
+async function addWhileLeaving(page: Page, name: string) {
+  await page.evaluate(() => {
+    const resumed = new Promise((resume) => addEventListener('resume-reading', resume));
+    File.prototype.arrayBuffer = async function () {
+      await resumed;
+      return Blob.prototype.arrayBuffer.call(this);
+    };
+  });
+  await add(page, 'Stocktake files', name);
+  await leaveAndReturn(page);
+  await sees(page, 'node1.answer');
+  assert.equal(await page.getByText(name).count(), 0);
+  await page.evaluate(() => dispatchEvent(new Event('resume-reading')));
+}
+
 async function verifyAnswers(page: Page) {
   folder.run('stocktake new --list gbk.csv --out old.challenge');
   folder.write('cut.answer', folder.read('node1.answer').subarray(0, 200));
@@ -87,7 +103,7 @@ async function verifyAnswers(page: Page) {
   await press(page, 'Remove old.list');
   await add(page, 'Stocktake files', 's.list', 's.challenge', 'node1.answer', 'node2.answer');
   await sees(page, 'node1.answer');
-  await add(page, 'Stocktake files', 'old.challenge');
+  await addWhileLeaving(page, 'old.challenge');
   await sees(page, 'You have added 2 challenges');
   await leaveAndReturn(page);
   await press(page, 'Remove old.challenge');

@@ -11,7 +11,7 @@ export interface VirtualMachine {
   measurements: Record<string, string>;
   keys: Record<string, string>;
   tcb: { status: string | null; advisories: string[]; versions: Record<string, number> };
-  quote: { file: string };
+  quote: { file: string; verdict: EvidenceVerdict };
 }
 
 /** The members of `daymark evidence verify --json` that the page shows. */

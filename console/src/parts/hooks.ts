@@ -29,18 +29,29 @@ export interface Outcome<T> {
 }
 
 const kept = new WeakMap<object, unknown>();
+const newestSetters = new WeakMap<object, (value: never) => void>();
 
-/** State that is still there when the user returns to the screen. It lives as long as `key`. */
+/**
+ * State that is still there when the user returns to the screen, even if it was set after they
+ * left. It lives as long as `key`.
+ */
 export function useKept<T>(key: object, initial: T) {
-  const [value, setValue] = useState((kept.get(key) as T | undefined) ?? initial);
+  const [value, show] = useState((kept.get(key) as T | undefined) ?? initial);
   kept.set(key, value);
+  newestSetters.set(key, show);
+  const setValue: typeof show = (change) => {
+    const before = kept.get(key) as T;
+    const next = typeof change === 'function' ? (change as (before: T) => T)(before) : change;
+    kept.set(key, next);
+    (newestSetters.get(key) as typeof show)(next);
+  };
   return [value, setValue] as const;
 }
 
 /** Work that the user starts. Of two that overlap the later one counts. `key` is as for useKept. */
 export function useTask<T>(key = {}) {
-  const [outcome, setOutcome] = useKept<Outcome<T>>(key, {});
-  if (outcome.busy) kept.delete(key);
+  const [outcome, setOutcome] = useState((kept.get(key) ?? {}) as Outcome<T>);
+  kept.set(key, outcome.busy ? {} : outcome);
   const latest = useRef(0);
 
   /** `meanwhile` is shown until the work is done. */

@@ -30,7 +30,7 @@ function ListCard({ title, items }: { title: string; items: string[] }) {
   );
 }
 
-function Machine({ verdict, quote, processor, tcb, image, measurements, keys }: VirtualMachine) {
+function Machine({ quote, processor, tcb, image, measurements, keys }: VirtualMachine) {
   const versions = Object.entries(tcb.versions).map(([name, version]) => `${name} ${version}`);
   const rows = [
     ['processor', processor],
@@ -41,7 +41,7 @@ function Machine({ verdict, quote, processor, tcb, image, measurements, keys }: 
   ] as const;
   return (
     <Card title={say('evidence.vm')}>
-      <Subject file={quote.file} verdict={verdict} />
+      <Subject file={quote.file} verdict={quote.verdict} />
       <dl>
         {rows.map(
           ([name, value]) =>

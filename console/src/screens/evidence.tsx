@@ -57,7 +57,9 @@ function EvidenceOptions({ input, onChange, onVerify }: FieldsProps & { onVerify
             onInput={(event) => onChange({ nonce: event.currentTarget.value })}
           />
         </Field>
-        <Field label={say('evidence.as-of')}>
+        <Field
+          label={`${say('evidence.as-of')} (${Intl.DateTimeFormat().resolvedOptions().timeZone})`}
+        >
           <input
             type="datetime-local"
             min="1971-01-01T00:00"

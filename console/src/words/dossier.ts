@@ -203,16 +203,20 @@ export const dossier = {
   'dossier.unused': ['Not part of the dossier:', '不属于本答复材料：', '不屬於本答覆材料：'],
   'dossier.yourTrust': ['2. Choose whom you trust', '2. 选择信任对象', '2. 選擇信任對象'],
   'dossier.chooseTrust': [
-    'The submitter trusted these signers and roots. Select only those whose fingerprint you know from another source. NVIDIA’s root certificate is built in.',
-    '提交方信任以下签名方和根证书。请仅勾选您已通过其他渠道确认指纹的项目。已内置 NVIDIA 的根证书。',
-    '提交方信任以下簽署方和根憑證。請僅勾選您已透過其他管道確認指紋的項目。已內建 NVIDIA 的根憑證。',
+    'The submitter trusted these signers and roots. Select only those whose fingerprint you know from another source, and a challenge or nonce only if you chose it. NVIDIA’s root certificate is built in.',
+    '提交方信任以下签名方和根证书。请仅勾选您已通过其他渠道确认指纹的项目，以及您自己生成的盘点请求或随机数。已内置 NVIDIA 的根证书。',
+    '提交方信任以下簽署方和根憑證。請僅勾選您已透過其他管道確認指紋的項目，以及您自己產生的盤點請求或隨機數。已內建 NVIDIA 的根憑證。',
   ],
   'dossier.noTrust': [
     'The submitter trusted only NVIDIA’s root certificate, which is built in.',
     '提交方仅信任内置的 NVIDIA 根证书。',
     '提交方僅信任內建的 NVIDIA 根憑證。',
   ],
-  'dossier.charter': ['Charter or challenge', '章程或盘点请求', '章程或盤點請求'],
+  'dossier.charter': [
+    'Charter, challenge or nonce',
+    '章程、盘点请求或随机数',
+    '章程、盤點請求或隨機數',
+  ],
   'dossier.chip': ['Chip ID', '芯片 ID', '晶片 ID'],
   'dossier.key': ['Public key', '公钥', '公鑰'],
   'dossier.simulationHint': [
