@@ -126,7 +126,9 @@ set_date 2026-07-01
 serve --amd snp/*-vcek.* amd/*.crl
 reports=(snp/{milan,milan-v2,genoa,genoa-v5}.bin azure/snp.json)
 json 0 "$(got 6)" "${fetch[@]}" "${reports[@]}" --out sev
+files=$(ls -i sev)
 json 0 "$(got 2)" "${fetch[@]}" "${reports[@]}" --out sev
+check "unchanged files are not written again, which a full disk would prevent" test "$(ls -i sev)" = "$files"
 requested 4 blSPL
 json 3 "$(got 1 net_status) and .missing[0].name == \"amd-crl-Turin-vcek\"" "${fetch[@]}" snp/turin.bin --out sev
 for report in "${reports[@]}" snp/turin.bin; do genuine "$report" sev; done

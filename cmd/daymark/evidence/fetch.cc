@@ -116,8 +116,11 @@ Outcome<Exit> run_evidence_fetch(const CollateralOptions& options, const Session
   context.read = [](const std::string& file) {
     return read_file(file, evidence::evidence_file_max);
   };
-  context.write = [&](const std::string& name, ByteView content) {
-    return write_file(options.out + "/" + name, content);
+  context.write = [&](const std::string& name, ByteView content) -> Outcome<void> {
+    const std::string path = options.out + "/" + name;
+    const auto saved = read_file(path, content.size());
+    if (saved && equal(*saved, content)) return {};
+    return write_file(path, content);
   };
   context.send = [](const net::HttpCall& call, const net::HttpAccess& access) {
     return net::HttpConnection(access).send(call);
