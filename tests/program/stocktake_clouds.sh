@@ -37,6 +37,10 @@ cp near/near.json near/copy.json
 cp "$OLDPWD"/data/evidence/nvidia/h100-550.90.07/rim-*.xml near
 json 0 "$proved == 8 and (.serials | length) == 8 and (.notes | add | test(\"not checked: near.json.*Physical|Physical.*not checked: near.json\"))" \
   dossier --form cac-h20 --from near --as-of 2026-06-15T12:00:00Z --trust "$nonce" --out near.html --with-evidence
+echo "$nonce" >nonce.txt
+for trust in nonce.txt "0x$nonce"; do
+  json 0 "$proved == 8" dossier --form cac-h20 --from near --as-of 2026-06-15T12:00:00Z --trust "$trust"
+done
 check "the collateral is copied" test -f near?*/90c06f000000-2026-06-08.json
 json 0 "$proved == 0 and $verdicts == [\"genuine\", \"genuine\"]" dossier --form cac-h20 --from near --as-of 2026-06-15T12:00:00Z --trust "$device"
 json 0 "$proved == 0 and $verdicts == [\"undecided\", \"undecided\"]" dossier --form cac-h20 --from near --as-of 2026-09-15T12:00:00Z --trust "$nonce"

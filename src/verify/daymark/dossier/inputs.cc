@@ -11,6 +11,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/dossier/errors.h"
+#include "daymark/evidence/question.h"
 #include "daymark/geo/borders.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/locate/errors.h"
@@ -126,14 +127,21 @@ Outcome<DeclaredPlace> parse_location(std::string text, const std::string& borde
 }
 
 Outcome<void> add_trust(const std::string& text, const std::string& evidence, Trust& out) {
-  if (const auto charter = from_hex_fixed<sizeof(Digest)>(text)) {
-    out.charters.push_back(*charter);
-  } else if (const auto chip = from_hex_fixed<ChipId::size>(text)) {
+  // A fingerprint or nonce may be written in any way that --nonce accepts, or be in a file.
+  const auto add_digest = [&](std::string_view written) {
+    const auto value = evidence::Challenge::from_text(written);
+    if (!value || value->bytes().size() != sizeof(Digest)) return false;
+    out.charters.push_back(array_of<sizeof(Digest)>(value->bytes()));
+    return true;
+  };
+  if (add_digest(text)) return {};
+  if (const auto chip = from_hex_fixed<ChipId::size>(text)) {
     out.chips.push_back({*chip});
   } else {
     constexpr std::size_t key_most = 64UL << 10;
     auto content = read_file(text, key_most);
     if (!content) return refuse(errc::dossier_trust, "--trust", text);
+    if (add_digest(text_of(*content))) return {};
     DAYMARK_TRY(std::string name, name_in_evidence("--trust", text, evidence));
     out.keys.push_back({std::move(name), *std::move(content)});
   }
