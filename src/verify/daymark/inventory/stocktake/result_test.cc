@@ -65,8 +65,8 @@ TEST(StocktakeResult, TextIsShortWhereMuchIsWrong) {
   StocktakeResult out = complete();
   out.accelerators.insert(out.accelerators.begin(), 5000,
                           accelerator("A9", GpuStatus::missing, errc::stocktake_missing));
-  EXPECT_TRUE(
-      to_text(out).contains("  A9 and 4999 more: It is on the list but appears in no answer"));
+  EXPECT_TRUE(to_text(out).contains(
+      "  A9 and 4999 more: It is on the list but appears in no accepted answer"));
   for (std::size_t i = 0; i < 5000; ++i)
     out.accelerators[i].words = std::to_string(i);
   const std::string text = to_text(out);
