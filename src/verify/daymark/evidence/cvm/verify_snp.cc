@@ -139,7 +139,6 @@ class SnpChecks {
   Result<void> find_report_key() {
     const bool names_chip = !report_.is_signed_by_vlek && !is_zero(report_.chip_id);
     std::optional<Errc> problem;
-    bool has_fitting = false;
     std::vector<const VendorCertificate*> candidates;
     for (const auto& [certificate, source] : certificates_) {
       if (!is_report_key(*certificate)) continue;
@@ -154,12 +153,20 @@ class SnpChecks {
       const bool is_meant = source == CollateralSource::named || (fits && names_chip);
       if (is_meant && problem != errc::cvm_signature)
         problem = fits ? errc::cvm_signature : fits.error().code;
-      has_fitting = has_fitting || fits.has_value();
-      if (root_of(*certificate) != nullptr) candidates.push_back(certificate);
+      candidates.push_back(certificate);
     }
-    if (problem) return fail(*problem);
-    if (has_changed_key_fields(report_, std::move(candidates))) return fail(errc::cvm_signature);
-    return fail(has_fitting ? errc::snp_signer_unclear : errc::snp_certificate_missing);
+    return fail(problem ? *problem : why_none_verifies(std::move(candidates)));
+  }
+
+  [[nodiscard]] Errc why_none_verifies(std::vector<const VendorCertificate*> candidates) const {
+    std::erase_if(candidates,
+                  [&](const VendorCertificate* one) { return root_of(*one) == nullptr; });
+    if (has_changed_key_fields(report_, candidates)) return errc::cvm_signature;
+    const auto fits = [&](const VendorCertificate* one) {
+      return check_certificate_fits(*one, report_).has_value();
+    };
+    return std::ranges::any_of(candidates, fits) ? errc::snp_signer_unclear
+                                                 : errc::snp_certificate_missing;
   }
 
   [[nodiscard]] const VendorCertificate* root_of(const VendorCertificate& leaf) const {
