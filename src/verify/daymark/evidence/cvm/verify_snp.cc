@@ -38,8 +38,8 @@ bool is_report_key(const VendorCertificate& certificate) {
          (certificate.common_name == "SEV-VCEK" || certificate.common_name == "SEV-VLEK");
 }
 
-std::optional<unsigned> version_in(const VendorCertificate& certificate,
-                                   const SnpComponent& component) {
+std::optional<unsigned> certified_version(const VendorCertificate& certificate,
+                                          const SnpComponent& component) {
   return small_integer(der_content(amd_extension(certificate, {3, component.extension})));
 }
 
@@ -54,7 +54,8 @@ Result<void> check_certificate_fits(const VendorCertificate& certificate, const 
       return fail(errc::snp_other_chip);
   }
   for (const SnpComponent& component : snp_components(report, product_in(certificate))) {
-    if (version_in(certificate, component) != component.version) return fail(errc::snp_other_tcb);
+    if (certified_version(certificate, component) != component.version)
+      return fail(errc::snp_other_tcb);
   }
   return ok();
 }
@@ -63,7 +64,7 @@ Result<void> check_certificate_fits(const VendorCertificate& certificate, const 
 bool signed_original(const VendorCertificate& certificate, const SnpReport& report) {
   std::vector<SnpComponent> tcb = snp_components(report, product_in(certificate));
   for (SnpComponent& component : tcb)
-    component.version = version_in(certificate, component).value_or(0);
+    component.version = certified_version(certificate, component).value_or(0);
   const bool is_vlek = certificate.common_name == "SEV-VLEK";
   const SigningKey key = SigningKey::from_spki(certificate.spki);
   for (const ByteView chip :
