@@ -26,3 +26,10 @@ install(FILES ${packaging}/systemd/slice.conf DESTINATION ${CMAKE_INSTALL_DATADI
 install(FILES ${packaging}/containers/daymark.json DESTINATION ${CMAKE_INSTALL_DATADIR}/containers/oci/hooks.d
   COMPONENT program)
 install(DIRECTORY ${packaging}/kubernetes DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark USE_SOURCE_PERMISSIONS COMPONENT program)
+
+# The builder finds its modules next to the target of the link.
+install(DIRECTORY ${packaging}/audit-image DESTINATION ${CMAKE_INSTALL_DATADIR}/daymark USE_SOURCE_PERMISSIONS COMPONENT program
+  PATTERN __pycache__ EXCLUDE)
+file(RELATIVE_PATH builder ${CMAKE_INSTALL_FULL_BINDIR} ${CMAKE_INSTALL_FULL_DATADIR}/daymark/audit-image/daymark-audit-image)
+file(CREATE_LINK ${builder} ${PROJECT_BINARY_DIR}/daymark-audit-image SYMBOLIC)
+install(FILES ${PROJECT_BINARY_DIR}/daymark-audit-image DESTINATION ${CMAKE_INSTALL_BINDIR} COMPONENT program)

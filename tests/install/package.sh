@@ -66,6 +66,8 @@ for name in $(jq -r '.dependencies | keys[]' "$source_dir/console/package.json")
   check "the licence of $name is missing" grep "^==== $name " tar/share/licenses/daymark/THIRD-PARTY.txt
 done
 
+check "the image builder does not run" tar/bin/daymark-audit-image build --help
+
 # The program must read the data beside it, not that of the source directory.
 if [ "$2" = "$(uname -m)" ]; then
   ln -s "$work/tar/bin/daymark" link

@@ -1,0 +1,1 @@
+"""The builder of the audit image, which docs/reference/audit-image.md describes."""
