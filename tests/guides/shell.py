@@ -8,7 +8,7 @@ import subprocess
 from collections.abc import Sequence
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
-COMMAND_SECONDS = 180
+COMMAND_SECONDS = int(os.environ.get("DAYMARK_GUIDE_SECONDS", 180))
 # Named machines share a simulated clock, which the reader's machines do not have.
 CLOCK_NOTICE = re.compile(r"^daymark: simulation: the clock is stepped by .*\n", re.M)
 
