@@ -28,25 +28,6 @@ EvidenceVerdict unreadable(std::string name, Error reason, UnixMillis as_of) {
   return out;
 }
 
-/// Recognises the usual mistakes in saving an answer. Returns an empty text for any other file.
-std::string_view mistake_in(ByteView content) {
-  const std::string saved = plain_text(content);
-  const std::string_view text = trim(saved, " \t\r\n");
-  if (text.empty()) return "it is empty";
-  if (text.starts_with("\x1f\x8b")) return "it is compressed with gzip";
-  if (ascii_lower(text.substr(0, 256)).contains("<html"))
-    return "it is a web page, perhaps with an error message";
-  if (text.starts_with("data:")) return "it is an event stream; save only the JSON";
-  if (text.starts_with("{'") || text.starts_with("[{'"))
-    return "it is in Python's notation; save it with json.dump";
-  if (!opens_json(text)) return {};
-  if (!text.ends_with('}') && !text.ends_with(']'))
-    return "it is cut off, or other text follows the JSON";
-  if (text.contains("}\n{") || text.contains("}\r\n{"))
-    return "it has several JSON documents; save each in its own file";
-  return JsonTree::parse(text) ? "it is valid JSON, perhaps with an error message" : "";
-}
-
 EvidenceVerdict unreadable_file(const NamedContent& file, Error reason, UnixMillis as_of) {
   EvidenceVerdict out = unreadable(file.name, reason, as_of);
   if (reason.code == errc::evidence_json_limit || reason.code == errc::evidence_items) return out;

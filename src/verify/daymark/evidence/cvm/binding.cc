@@ -105,19 +105,23 @@ struct Layouts {
     return true;
   }
 
+  [[nodiscard]] std::optional<Binding> hash_of_all_with(const Nonce& nonce, ByteView gpus,
+                                                        ByteView switches) const {
+    // Otherwise the GPUs' hash could pass for the switches'.
+    if (gpus.empty() && !switches.empty()) return std::nullopt;
+    if (!begins_with_hash({stated("tls_key_fp"), stated("hpke_key"), nonce, gpus, switches}))
+      return std::nullopt;
+    Binding out{"hash of keys, nonce and reports", nonce, nonce, {"tls_key_fp", "hpke_key"}};
+    if (!cover("gpu", gpus, out)) out.consistency = fail(errc::answer_gpus_changed);
+    // Real services reformat this section after hashing it, so a difference refutes nothing.
+    cover("nvswitch", switches, out);
+    return out;
+  }
+
   [[nodiscard]] std::optional<Binding> hash_of_all_for(const Nonce& nonce) const {
     for (const ByteView gpus : hashes_of("gpu")) {
-      for (const ByteView switches : hashes_of("nvswitch")) {
-        // Otherwise the GPUs' hash could pass for the switches'.
-        if (gpus.empty() && !switches.empty()) continue;
-        if (!begins_with_hash({stated("tls_key_fp"), stated("hpke_key"), nonce, gpus, switches}))
-          continue;
-        Binding out{"hash of keys, nonce and reports", nonce, nonce, {"tls_key_fp", "hpke_key"}};
-        if (!cover("gpu", gpus, out)) out.consistency = fail(errc::answer_gpus_changed);
-        // Real services reformat this section after hashing it, so a difference refutes nothing.
-        cover("nvswitch", switches, out);
-        return out;
-      }
+      for (const ByteView switches : hashes_of("nvswitch"))
+        if (auto out = hash_of_all_with(nonce, gpus, switches)) return out;
     }
     return std::nullopt;
   }

@@ -67,4 +67,7 @@ struct FoundAnswer {
 /// another place is returned once. Errors: those of JsonTree::parse and find_reports.
 [[nodiscard]] Result<FoundAnswer> find_answer(const std::string& name, ByteView content);
 
+/// Recognises the usual mistakes in saving an answer. Returns an empty text for any other file.
+[[nodiscard]] std::string_view mistake_in(ByteView content);
+
 }  // namespace daymark::evidence::cvm
