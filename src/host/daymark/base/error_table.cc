@@ -18,9 +18,11 @@ struct FieldEntry {
 };
 
 constexpr auto make_entries() {
+  // The literals carry their lengths. Counting them would exceed the compiler's limit of steps.
+  using std::string_view_literals::operator""sv;
   return std::to_array<ErrorEntry>({
 #define DAYMARK_ERROR(number, name, english, simplified, traditional) \
-  {Errc{number}, #name, english, simplified, traditional},
+  {Errc{number}, #name ""sv, english ""sv, simplified ""sv, traditional ""sv},
 #define DAYMARK_FIELD(number, name, label)
 #include "daymark/base/errors/all.inc"
 #undef DAYMARK_ERROR
