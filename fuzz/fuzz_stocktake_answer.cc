@@ -6,6 +6,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/compute_result.h"
+#include "daymark/inventory/stocktake/image/format.h"
 
 namespace {
 
@@ -39,5 +40,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   if (answer && !stocktake::is_answer_file(input)) std::abort();
   check_statement(input);
   check_compute_result(input);
+  const auto request = stocktake::parse_credential_request(input);
+  if (request && !equal(stocktake::print_credential_request(*request), input)) std::abort();
   return 0;
 }

@@ -7,6 +7,7 @@ sources(src/verify/daymark/evidence/ascend *)
 sources(src/verify/daymark/workbook *)
 sources(src/verify/daymark/inventory/list *)
 sources(src/verify/daymark/inventory/stocktake * EXCEPT compare_files input_files output_files)
+sources(src/verify/daymark/inventory/stocktake/image *)
 sources(src/verify/daymark/report page svg)
 
 include(${root}/src/verify/daymark/inventory/list/model_catalog.cmake)

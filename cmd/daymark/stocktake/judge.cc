@@ -125,7 +125,8 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
   command->footer(
       "Example: daymark stocktake judge site.challenge *.answer --page site.html --record "
       "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, and "
-      "trusted beacons confirm any countries that you gave; otherwise 1");
+      "trusted beacons confirm any countries that you gave; otherwise 1. With the audit image, a "
+      "GPU that a confirmed machine reports need not sign.");
   on_run_translated(session, *command,
                     [arguments, &session] { return judge_stocktake(*arguments, session); });
 }

@@ -5,14 +5,18 @@
 
 #include "common/arguments.h"
 #include "common/inventory_input.h"
+#include "stocktake/image_options.h"
 #include "stocktake/phrases.h"
 #include "stocktake/subcommands.h"
 #include "stocktake/translate.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
+#include "daymark/inventory/list/list_input.h"
+#include "daymark/inventory/stocktake/image/machine_list.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
 #include "daymark/inventory/stocktake/parse_locations.h"
 #include "daymark/net/endpoint.h"
@@ -32,6 +36,7 @@ struct NewStocktakeOptions {
   std::string charter;
   std::string out;
   bool replace = false;
+  ImageOptions image;
 };
 
 Outcome<void> set_window(const NewStocktakeOptions& options, UnixMillis now,
@@ -100,10 +105,11 @@ std::string text_of_inventory(const NewStocktakeOptions& options,
 /// Explains what the hosts must state so that their answers can be compared with the list.
 std::string advice_for_hosts(const stocktake::NewStocktake& created, const Phrasebook& say) {
   std::string out;
-  if (created.inventory.servers > 0) out += say(stocktake_phrase::servers_matched_by_chassis);
+  if (created.inventory.servers > 0 && !created.challenge.image)
+    out += say(stocktake_phrase::servers_matched_by_chassis);
   const std::vector<std::string> others = stocktake::sites_not_in_challenge(created);
   const std::size_t listed = stocktake::listed_sites(created.inventory).size();
-  if (others.empty()) return out;
+  if (others.empty() || (created.challenge.image && created.challenge.halls.empty())) return out;
   if (created.challenge.halls.empty()) return out + say(stocktake_phrase::hosts_should_use_site);
   return out + say(stocktake_phrase::warning_sites_not_given, some_of(others, std::identity(), say),
                    say(others.size() == listed ? stocktake_phrase::sites_not_checked
@@ -112,13 +118,15 @@ std::string advice_for_hosts(const stocktake::NewStocktake& created, const Phras
 
 std::string text_of_stocktake(const NewStocktakeOptions& options,
                               const stocktake::NewStocktake& created, const std::string& list,
-                              const Phrasebook& say) {
+                              const Session& session) {
+  const Phrasebook say = audit_phrases(session);
   const stocktake::Challenge& challenge = created.challenge;
   std::string out = advice_for_hosts(created, say);
   if (const auto far = stocktake::sites_far_from_beacons(challenge); !far.empty())
     out += say(stocktake_phrase::warning_sites_far, some_of(far, std::identity(), say));
   out +=
       say(stocktake_phrase::answer_window, to_rfc3339(challenge.from), to_rfc3339(challenge.until));
+  if (challenge.image) return out + text_of_machines(created, options.out, session);
   if (challenge.beacons.empty()) {
     out += say(stocktake_phrase::no_beacon_given);
     out += say(stocktake_phrase::cloud_nonce,
@@ -155,12 +163,20 @@ nlohmann::ordered_json json_of_stocktake(const NewStocktakeOptions& options,
     out["halls"].push_back({{"name", site.name}, {"radius_km", site.radius_km}});
   for (const stocktake::ListeningBeacon& beacon : challenge.beacons)
     out["beacons"].push_back({{"name", beacon.name}, {"address", beacon.address}});
+  if (challenge.image) add_machines_json(*created.inventory.machines, out);
   return out;
+}
+
+Outcome<stocktake::InventoryList> read_machine_file(const std::string& path,
+                                                    const census::ReadOptions& options) {
+  DAYMARK_TRY(const std::string content, census::load_list_file(path));
+  return stocktake::parse_machine_list(content, path, options);
 }
 
 Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& session) {
   const std::string list = stocktake::list_path_for(options.out);
-  if (list == options.out) {
+  const bool has_image = !options.image.measurements.empty();
+  if (list == options.out || (has_image && collector_key_path(options.out) == options.out)) {
     return refuse(
         errc::usage_wrong, "--out",
         "Use another extension, such as .challenge, because the list is written to " + list);
@@ -168,20 +184,29 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
   DAYMARK_TRY(stocktake::Challenge challenge, challenge_from(options, session.clock()->now()));
   DAYMARK_TRY(const census::ReadOptions reading, read_options_of(options.inventory, session));
   DAYMARK_TRY(stocktake::InventoryList inventory,
-              stocktake::read_inventory_list(options.file, reading));
+              has_image ? read_machine_file(options.file, reading)
+                        : stocktake::read_inventory_list(options.file, reading));
   DAYMARK_CHECK(save_mappings(options.inventory, inventory.mappings));
   crypto::SystemRandom random;
+  crypto::SecretKey collector;
+  if (has_image) {
+    DAYMARK_TRY(collector, demand_image(options.image, challenge, inventory, random));
+  }
   DAYMARK_TRY(const stocktake::NewStocktake created,
               stocktake::create_stocktake(std::move(challenge), std::move(inventory), random,
                                           session.clock()->now()));
   DAYMARK_CHECK(stocktake::write_stocktake(created, options.out, options.replace));
+  if (has_image) {
+    DAYMARK_CHECK(write_text(collector_key_path(options.out), to_hex(collector.seed) + "\n",
+                             FileMode::secret));
+  }
   const InventoryReport report = report_inventory(options.file, created.inventory.summary,
                                                   created.inventory.mappings, session);
   nlohmann::ordered_json document = json_of_stocktake(options, created, list);
   document["input"] = report.input;
   const Phrasebook say = audit_phrases(session);
   session.print(document, text_of_inventory(options, created.inventory, report, say) +
-                              text_of_stocktake(options, created, list, say));
+                              text_of_stocktake(options, created, list, session));
   return Exit::success;
 }
 
@@ -211,6 +236,7 @@ void add_stocktake_new(CLI::App& family, Session& session) {
       "--charter");
   add("--charter", options->charter,
       "Charter file that contains the keys and locations of the beacons");
+  add_image_options(*command, options->image);
   add("--out", options->out,
       "Challenge file to write; your private list is written beside it as NAME.list")
       ->required();

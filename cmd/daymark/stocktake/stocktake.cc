@@ -12,6 +12,8 @@ void add_stocktake(CLI::App& app, Session& session) {
   add_stocktake_new(*family, session);
   add_stocktake_answer(*family, session);
   add_stocktake_judge(*family, session);
+  add_stocktake_collect(*family, session);
+  add_stocktake_attest(*family, session);
   add_stocktake_compute(*family, session);
   add_stocktake_record_bmc(*family, session);
 }

@@ -6,6 +6,8 @@
 namespace daymark::cli {
 
 void add_stocktake_answer(CLI::App& family, Session& session);
+void add_stocktake_attest(CLI::App& family, Session& session);
+void add_stocktake_collect(CLI::App& family, Session& session);
 void add_stocktake_compute(CLI::App& family, Session& session);
 void add_stocktake_judge(CLI::App& family, Session& session);
 void add_stocktake_new(CLI::App& family, Session& session);

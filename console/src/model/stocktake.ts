@@ -41,6 +41,7 @@ const judgement = object({
     }),
   ),
   hosts: list(object({ file: text, refused: flag, reason })),
+  image_audit: optional(object({ paragraphs: list(text) })),
   cloud_answers: optional(
     list(
       object({

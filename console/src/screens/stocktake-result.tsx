@@ -130,6 +130,9 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
             );
           })}
         </p>
+        {of.image_audit?.paragraphs.map((paragraph, i) => (
+          <p key={i}>{withFieldNames(paragraph)}</p>
+        ))}
         {of.cloud_answers?.map(({ files, verdict, reason }, i) => (
           <p key={i}>
             <bdi>{files.join(', ')}</bdi> · {say(`evidence.${verdict}`)} · {reason.text}

@@ -13,6 +13,7 @@
 #include "daymark/evidence/device_history.h"
 #include "daymark/evidence/verify.h"
 #include "daymark/inventory/stocktake/claims.h"
+#include "daymark/inventory/stocktake/server_contents.h"
 
 namespace daymark::dossier::internal {
 
@@ -50,8 +51,9 @@ struct Context {
   evidence::DeviceHistory history;
   stocktake::ReaderChoices reader;
   std::set<Digest> challenges = {};  ///< Those of all stocktakes.
-  /// Stocktakes with answers of clouds wait here until the serials of all keys are known.
-  std::vector<std::pair<stocktake::StocktakeResult, Exhibit*>> cloud_stocktakes = {};
+  /// Stocktakes with answers of clouds or with unnamed GPUs wait here until all serials are known.
+  std::vector<std::pair<stocktake::StocktakeResult, Exhibit*>> postponed_stocktakes = {};
+  stocktake::ServerContents servers = {};
 
   [[nodiscard]] const SupportingFiles& all(FileKind kind) const;
 

@@ -38,7 +38,7 @@ std::string name_of_key(const Digest& device, const evidence::DeviceHistory& his
 void replace_key_by_serial(stocktake::GpuResult& gpu, const evidence::DeviceHistory& history,
                            const Equipment& equipment) {
   constexpr std::size_t digits = 2 * sizeof(Digest);
-  if (gpu.serial.size() > digits) return;
+  if (gpu.serial.empty() || gpu.serial.size() > digits) return;
   const auto key = from_hex_fixed<sizeof(Digest)>(std::string(digits - gpu.serial.size(), '0') +
                                                   ascii_lower(gpu.serial));
   if (key) gpu.serial = name_of_key(*key, history, equipment);
@@ -146,12 +146,15 @@ void CloudExaminer::verify(Stocktakes& stocktakes) {
 void CloudExaminer::finish() {
   // The hosts in one postponed stocktake can name the GPUs of a cloud in another.
   std::optional<evidence::DeviceHistory> keys;
-  for (const auto& [result, exhibit] : context_.cloud_stocktakes)
+  for (const auto& [result, exhibit] : context_.postponed_stocktakes)
     add_to_history(result, exhibit->name, keys ? *keys : keys.emplace(context_.history));
-  for (auto& [result, exhibit] : context_.cloud_stocktakes) {
+  for (auto& [result, exhibit] : context_.postponed_stocktakes) {
     for (stocktake::GpuResult& gpu : result.accelerators)
       replace_key_by_serial(gpu, *keys, context_.equipment);
+    const std::size_t named = context_.servers.name_gpus(result);
     add_stocktake(result, context_, *exhibit);
+    if (named > 0)
+      exhibit->notes.push_back(phrase::named_by_server.format_all(sanitise(exhibit->name), named));
     add_cloud_notes(result.cloud_answers, *exhibit);
   }
   for (const auto& answer : outside_stocktakes_) {

@@ -13,6 +13,8 @@
 #include "daymark/dossier/verdicts_internal.h"
 #include "daymark/evidence/cvm/errors.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
+#include "daymark/inventory/stocktake/image/messages.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
 
@@ -62,6 +64,11 @@ std::vector<Translated> notes_on(const StocktakeResult& judgement, const std::st
   for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
     constexpr std::size_t hosts_shown_max = 8;
     auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
+    if (judgement.image) {
+      const auto machines = image_paragraphs(judgement, static_cast<Language>(language));
+      notes.emplace_back(trim(image_summary(judgement, static_cast<Language>(language))));
+      notes.insert(notes.end(), machines.begin(), machines.end());
+    }
     const auto hosts = stocktake::compute_sentences(judgement, static_cast<Language>(language));
     for (std::size_t i = 0; i < std::min(hosts.size(), hosts_shown_max + 1); ++i)
       notes.push_back(i < hosts_shown_max ? hosts[i] : "…");
@@ -79,6 +86,12 @@ bool is_stale(const Error& reason) {
   return reason.code == errc::stocktake_other_challenge || reason.code == errc::answer_nonce;
 }
 
+/// These answers are honest about themselves, and their GPUs are simply not shown.
+bool is_wrong_boot(Errc reason) {
+  return reason == errc::image_required || reason == errc::image_not_approved ||
+         reason == errc::image_tpm_unlisted;
+}
+
 /// Invalid answers get findings of their own, which no explanation of a difference covers.
 void add_invalid_answers(const StocktakeResult& judgement, Exhibit& out) {
   std::map<Errc, std::vector<std::string>> files_by_reason;
@@ -93,7 +106,7 @@ void add_invalid_answers(const StocktakeResult& judgement, Exhibit& out) {
       files_by_reason[one.reason.code].push_back(one.file);
   }
   for (const auto& [reason, files] : files_by_reason) {
-    if (is_stale({reason, no_field, 0})) continue;
+    if (is_stale({reason, no_field, 0}) || is_wrong_boot(reason)) continue;
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::denies, reason));
     if (!files.empty())
       out.findings.back().words = phrase::invalid_answers.format_all(first_names(files));

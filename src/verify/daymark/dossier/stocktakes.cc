@@ -119,8 +119,11 @@ Result<StocktakeResult> judge_record(const stocktake::Record& record, const Cont
 void add_or_postpone(const StocktakeResult& result, Context& context, Exhibit& out) {
   for (const stocktake::ChallengeSummary& one : result.challenges)
     context.challenges.insert(one.digest);
-  if (result.cloud_answers.empty()) return add_stocktake(result, context, out);
-  context.cloud_stocktakes.emplace_back(result, &out);
+  context.servers.add(result);
+  if (result.cloud_answers.empty() &&
+      std::ranges::none_of(result.accelerators, stocktake::is_unnamed))
+    return add_stocktake(result, context, out);
+  context.postponed_stocktakes.emplace_back(result, &out);
 }
 
 }  // namespace

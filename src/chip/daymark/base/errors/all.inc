@@ -68,3 +68,4 @@
 #include "daymark/base/errors/charter.def"
 #endif
 #include "daymark/base/errors/cvm.def"
+#include "daymark/base/errors/audit_image.def"

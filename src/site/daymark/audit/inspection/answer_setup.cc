@@ -10,6 +10,7 @@
 #include "daymark/audit/inspection/tpm_quote.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/inventory/stocktake/image/errors.h"
 
 namespace daymark::inspection {
 namespace {
@@ -33,6 +34,7 @@ Outcome<AnswerRequest> read_request(const std::string& challenge, const HostOver
   AnswerRequest out;
   DAYMARK_TRY(const std::vector<Byte> file, read_file(challenge));
   DAYMARK_TRY(out.challenge, about(stocktake::parse_challenge(file), challenge));
+  if (out.challenge.image) return refuse(errc::image_required, challenge);
   out.digest = stocktake::digest_of_challenge(file);
   out.host = host_name(overrides.host);
   DAYMARK_TRY(out.hall, choose_site(out.challenge, overrides.site));

@@ -12,6 +12,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/inventory/stocktake/image/errors.h"
 
 namespace daymark::inspection {
 
@@ -113,6 +114,7 @@ Outcome<std::string> choose_site(const stocktake::Challenge& challenge, const st
 
 Outcome<HostAnswer> answer_stocktake(const AnswerRequest& request,
                                      const AnswerEnvironment& environment) {
+  if (request.challenge.image) return refuse(errc::image_required, request.challenge.title);
   const auto survey = [&](const Digest& nonce) { return survey_host(environment.vendors, nonce); };
   const auto time = [&](const SignedStatement& statement) {
     return time_statement(statement, request.challenge.beacons, environment.random,
@@ -138,6 +140,7 @@ Outcome<HostAnswer> build_answer(const AnswerRequest& request, const AnswerSteps
   statement.reports = reports_of(survey);
   HostAnswer out{{}, std::move(survey), steps.vouch(statement.description), {}};
   if (out.tpm) statement.tpm = *out.tpm;
+  if (steps.attest_boot) DAYMARK_CHECK(steps.attest_boot(statement));
   const std::vector<Byte> message = stocktake::sign_statement(statement, key.secret());
   out.timings = steps.time({crypto::sha256(message), key.secret()});
   out.file = stocktake::print_answer(message, receipts_of(out.timings));

@@ -13,6 +13,8 @@ struct AnswerSteps {
   std::function<Survey(const Digest& nonce)> survey;
   TpmSigner vouch;
   std::function<std::vector<BeaconTiming>(const SignedStatement&)> time;
+  /// If it is set, it adds the evidence of the boot to the otherwise complete statement.
+  std::function<Outcome<void>(stocktake::HostStatement&)> attest_boot = {};
 };
 
 /// Generates the answer's key and runs the steps in order. It does not use `request.challenge`.

@@ -1,9 +1,13 @@
-# The reader has no data directory, so data/tables and the third column of the chip catalogue are compiled in. The console includes this file too.
+# The reader has no data directory, so data/tables and the catalogue's names and PCI IDs are compiled in. The console includes this file too.
 get_filename_component(chips ${CMAKE_CURRENT_LIST_DIR}/../../../../../data/catalog/chips.csv ABSOLUTE)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${chips})
 file(READ ${chips} chip_names)
 string(REGEX MATCHALL "\n[^,\n]*,[^,\n]*,[^,\n]*" chip_names "${chip_names}")
 list(TRANSFORM chip_names REPLACE "^.*," "")
+get_filename_component(devices ${chips}/../devices.csv ABSOLUTE)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${devices})
+file(READ ${devices} pci_models)
+string(REGEX REPLACE "([^,\n]*,[^,\n]*),[^\n]*" "\\1" pci_models "${pci_models}")
 get_filename_component(tables ${chips}/../../tables ABSOLUTE)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${tables}/words.txt ${tables}/exports.json)
 file(READ ${tables}/words.txt label_words)

@@ -13,6 +13,9 @@ namespace daymark::census::internal {
 /// Returns the column `chip` of data/catalog/chips.csv, separated by semicolons.
 [[nodiscard]] std::string_view catalog_chip_names();
 
+/// A header line, and then a line such as "NVIDIA A100 80GB,10de:20b2;10de:20b5" for each model.
+[[nodiscard]] std::string_view catalog_pci_models();
+
 struct ModelName {
   std::string type;       ///< Such as "H20" or "ASCEND910B".
   std::size_t words = 1;  ///< The number of words that the name occupies.

@@ -49,6 +49,9 @@ struct ReadOptions {
   ZoneOffset time_zone = {};              ///< Of times that state none.
   /// If it is set, it gets the entries of a table in place of ParsedList, which saves their memory.
   std::function<void(const Entry&, const EntryDetails&)> take_entry = {};
+  /// Returns the meaning of a column that the caller reads from EntryDetails::extra, or an empty
+  /// text for any other name. The result must be a constant.
+  std::function<std::string_view(std::string_view name)> extra_column = {};
 
   [[nodiscard]] bool adds_all_dates() const { return date_column == "none"; }
 };
@@ -66,6 +69,9 @@ struct EntryDetails {
   /// The serial of the server, if the entry is a number of GPUs in that server.
   std::string chassis = {};
   std::string note = {};  ///< The row's other cells, as in "PO: 4711; Rack: R 7".
+  // These two are set only with ReadOptions::extra_column.
+  std::map<std::string_view, std::string> extra = {};  ///< Cells with the same meaning are joined.
+  std::string server = {};  ///< The serial of the server, even if the entry is one GPU.
 };
 
 struct ParsedList {

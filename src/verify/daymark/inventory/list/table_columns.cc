@@ -39,12 +39,13 @@ std::string list_of_columns(const std::vector<std::string>& names) {
   return "the columns are: " + shortened(fmt::format("{}", fmt::join(filled, ", ")), shown);
 }
 
-ColumnGuesser::ColumnGuesser(InventoryTable& table, const TableMapping& given, bool prefers_halls)
+ColumnGuesser::ColumnGuesser(InventoryTable& table, const TableMapping& given,
+                             const ReadOptions& options)
     : table_(table),
       grid_(*table.grid),
       labels_(table.labels),
       given_rows_(given.rows),
-      prefers_halls_(prefers_halls),
+      prefers_halls_(options.with_details),
       values_(table.extent.names.size()) {
   constexpr std::size_t rows_max = 5000;
   constexpr std::size_t values_max = 400;
@@ -70,9 +71,17 @@ ColumnGuesser::ColumnGuesser(InventoryTable& table, const TableMapping& given, b
     if (column < values_.size() && !layout_.has(meaning, column))
       layout_.all(meaning).push_back(column);
   }
+  ignore_extra_columns(options);
   layout_.counts_unrecognised = given.counts_unrecognised.value_or(false);
   layout_.adds_repeats = given.adds_repeats.value_or(false);
   layout_.known_export = given.known_export;
+}
+
+void ColumnGuesser::ignore_extra_columns(const ReadOptions& options) {
+  for (std::size_t i = 0; options.extra_column && i < values_.size(); ++i) {
+    if (!layout_.uses(i) && !options.extra_column(table_.extent.names[i]).empty())
+      layout_.all(Meaning::ignore).push_back(i);
+  }
 }
 
 Columns ColumnGuesser::columns_with(ColumnRole role, ColumnSubject last) const {
@@ -386,8 +395,8 @@ Outcome<void> ColumnGuesser::choose_identities() {
 }
 
 Outcome<std::vector<TableLayout>> propose_layouts(InventoryTable& table, const TableMapping& given,
-                                                  bool prefers_halls) {
-  ColumnGuesser guesser(table, given, prefers_halls);
+                                                  const ReadOptions& options) {
+  ColumnGuesser guesser(table, given, options);
   DAYMARK_CHECK(guesser.choose_identities());
   return guesser.propose_counts();
 }

@@ -9,8 +9,8 @@ namespace daymark::census::internal {
 
 class ColumnGuesser {
  public:
-  /// Both arguments must outlive the object. The table must have the columns of `given`.
-  ColumnGuesser(InventoryTable& table, const TableMapping& given, bool prefers_halls);
+  /// The first two arguments must outlive the object. The table must have the columns of `given`.
+  ColumnGuesser(InventoryTable& table, const TableMapping& given, const ReadOptions& options);
 
   /// Chooses every column except those that count GPUs and nodes in a table without serials.
   /// Errors: errc::census_columns, errc::census_range.
@@ -64,6 +64,7 @@ class ColumnGuesser {
   [[nodiscard]] bool has_hosts(std::size_t column) const;
   [[nodiscard]] bool has_descriptions(std::size_t column) const;
   void choose(Meaning meaning, ColumnRole role, ColumnSubject last = ColumnSubject::other);
+  void ignore_extra_columns(const ReadOptions& options);
   void choose_facts();
   void choose_descriptions();
   void choose_texts(const Columns& texts);

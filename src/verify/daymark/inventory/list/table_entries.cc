@@ -17,11 +17,27 @@ namespace daymark::census::internal {
 
 namespace {
 
-void note_unused_columns(const InventoryTable& table, InputSummary& summary) {
+/// Returns the meaning of each column that the caller reads itself.
+std::map<std::size_t, std::string_view> extra_columns_of(const InventoryTable& table,
+                                                         const ReadOptions& options) {
+  std::map<std::size_t, std::string_view> out;
+  for (std::size_t i = 0; options.extra_column && i < table.extent.names.size(); ++i) {
+    const std::string_view meaning = options.extra_column(table.extent.names[i]);
+    if (!meaning.empty()) out.emplace(i, meaning);
+  }
+  return out;
+}
+
+void note_other_columns(const InventoryTable& table, const ReadOptions& options,
+                        InputSummary& summary) {
   constexpr std::size_t shown = 300;
   const std::vector<std::string>& names = table.extent.names;
   std::vector<std::string_view> unused;
+  const auto extra = extra_columns_of(table, options);
+  for (const auto& [column, meaning] : extra)
+    summary.add_column(meaning, names[column]);
   for (std::size_t i = 0; i < names.size(); ++i) {
+    if (extra.contains(i)) continue;
     if (!names[i].empty() && (!table.layout.uses(i) || table.layout.has(Meaning::ignore, i)))
       unused.emplace_back(names[i]);
   }
@@ -30,7 +46,8 @@ void note_unused_columns(const InventoryTable& table, InputSummary& summary) {
                                           fmt::format("{}", fmt::join(unused, ", ")), shown))});
 }
 
-void account_for_columns(const InventoryTable& table, InputSummary& summary) {
+void account_for_columns(const InventoryTable& table, const ReadOptions& options,
+                         InputSummary& summary) {
   using enum Meaning;
   const std::vector<std::string>& names = table.extent.names;
   if (table.is_summary || table.extent.header == table.extent.begin) return;
@@ -53,7 +70,7 @@ void account_for_columns(const InventoryTable& table, InputSummary& summary) {
     if (table.layout[meaning] != table.layout[model] || meaning == model)
       add(meaning, meaning == type ? "model" : "");
   }
-  note_unused_columns(table, summary);
+  note_other_columns(table, options, summary);
 }
 
 /// Returns nothing for a row that is an object of NetBox's, or is damaged.
@@ -181,6 +198,9 @@ class TableEntryWriter {
       details = {table_.grid->sheet(), row.named > 0 ? "" : table_.chassis(row),
                  note_of(row, entry.facts[Fact::serial])};
     }
+    for (const auto& [column, meaning] : extra_)
+      details.extra[meaning] += table_.grid->cell(row.row, column);
+    if (options_.extra_column) details.server = table_.chassis(row);
     add_entry(std::move(entry), std::move(details), options_, out_);
   }
 
@@ -195,7 +215,7 @@ class TableEntryWriter {
       if (is_serial && layout_.all(Meaning::serial).size() > 1 && !serial.empty() &&
           !names[i].empty() && cell.contains(serial))
         out.insert(0, "; " + names[i]);
-      const bool is_taken = is_serial || i == layout_[Meaning::model] ||
+      const bool is_taken = is_serial || extra_.contains(i) || i == layout_[Meaning::model] ||
                             i == layout_[Meaning::site] ||
                             (i == layout_[Meaning::server_serial] && row.named == 0);
       if (!is_taken && !cell.empty())
@@ -210,6 +230,7 @@ class TableEntryWriter {
   const ReadOptions& options_;
   std::string_view site_;
   ParsedList& out_;
+  std::map<std::size_t, std::string_view> extra_ = extra_columns_of(table_, options_);
   std::array<std::pair<std::string_view, std::string>, fact_count> last_values_;
 };
 
@@ -217,7 +238,7 @@ class TableEntryWriter {
 
 void add_table_entries(const InventoryTable& table, const ReadOptions& options,
                        std::string_view site, ParsedList& out) {
-  account_for_columns(table, out.summary);
+  account_for_columns(table, options, out.summary);
   TableEntryWriter writer(table, options, site, out);
   for (const TableRow& row : table.rows)
     writer.add(row);
@@ -226,7 +247,7 @@ void add_table_entries(const InventoryTable& table, const ReadOptions& options,
 Outcome<void> add_netbox_rows(const InventoryTable& table, const ReadOptions& options,
                               ParsedList& out) {
   const TableGrid& grid = *table.grid;
-  account_for_columns(table, out.summary);
+  account_for_columns(table, options, out.summary);
   NetboxCollector collector(options, out);
   for (std::size_t row = table.extent.begin; row < table.extent.end; ++row) {
     if (const std::optional<SkipReason> reason = reason_of_netbox_row(table, row)) {

@@ -141,7 +141,7 @@ struct NotedRows {
 /// these steps have no subject.
 [[nodiscard]] Outcome<std::vector<TableLayout>> propose_layouts(InventoryTable& table,
                                                                 const TableMapping& given,
-                                                                bool prefers_halls);
+                                                                const ReadOptions& options);
 
 /// Sets the layout and the rows of the table, if all `layouts` give one total or the user chooses
 /// one. Errors: errc::census_readings, and those of read_table_rows().

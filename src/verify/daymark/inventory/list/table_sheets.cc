@@ -234,8 +234,7 @@ class TableFileReader {
   Outcome<void> add_table(InventoryTable table) {
     std::optional<TableMapping> given = mapping_for(table);
     if (!given) return {};
-    Outcome<std::vector<TableLayout>> layouts =
-        propose_layouts(table, *given, options_.with_details);
+    Outcome<std::vector<TableLayout>> layouts = propose_layouts(table, *given, options_);
     if (!layouts && !label_of(table.grid->sheet()).has(term::summary | term::total)) {
       if (options_.review) (void)options_.review(view_of(table));
       return in_sheet(*table.grid, layouts.error());

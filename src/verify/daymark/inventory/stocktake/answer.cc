@@ -5,6 +5,7 @@
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
+#include "daymark/inventory/stocktake/image/format.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::stocktake {
@@ -15,6 +16,7 @@ constexpr internal::FileFormat answer_form{"daymark-stocktake-answer-v1", 3};
 constexpr std::string_view statement_purpose = "daymark stocktake answer v1";
 constexpr std::string_view number_purpose = "daymark stocktake number v1";
 constexpr std::uint64_t statement_version = 1;
+constexpr std::uint64_t boot_statement_version = 2;
 constexpr std::size_t statement_items = 7;
 constexpr std::size_t kind_size_max = 32;
 
@@ -94,7 +96,8 @@ Result<HostStatement> read_statement(ByteView payload) {
   cbor::Reader in(payload);
   DAYMARK_CHECK(in.enter_array_of(statement_items));
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
-  if (version != statement_version) return fail(errc::stocktake_form);
+  if (version != statement_version && version != boot_statement_version)
+    return fail(errc::stocktake_form);
   HostStatement out;
   DAYMARK_TRY(out.challenge, in.read_array_of_bytes<sizeof out.challenge>());
   DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>());
@@ -103,7 +106,12 @@ Result<HostStatement> read_statement(ByteView payload) {
               in.read_bytes(1, evidence::host_description_max, field::stocktake_description));
   out.description = kept(description);
   DAYMARK_TRY(out.reports, read_reports(in));
-  DAYMARK_TRY(out.tpm, read_tpm(in));
+  if (version == boot_statement_version) {
+    DAYMARK_TRY(BootEvidence boot, read_boot_evidence(in));
+    out.boot = std::make_shared<const BootEvidence>(std::move(boot));
+  } else {
+    DAYMARK_TRY(out.tpm, read_tpm(in));
+  }
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
@@ -121,7 +129,7 @@ Result<std::vector<BeaconReceipt>> read_receipts(cbor::Reader& in) {
 
 void put_statement(cbor::Writer& out, const HostStatement& statement) {
   out.open_array(statement_items);
-  out.put_unsigned(statement_version);
+  out.put_unsigned(statement.boot ? boot_statement_version : statement_version);
   out.put_bytes(statement.challenge);
   out.put_bytes(statement.key.bytes);
   out.put_text(statement.hall);
@@ -129,6 +137,10 @@ void put_statement(cbor::Writer& out, const HostStatement& statement) {
   out.open_array(statement.reports.size());
   for (const SignedReport& one : statement.reports)
     cbor::put_layout(out, report_layout, {one.uuid, one.kind, one.report, one.chain});
+  if (statement.boot) {
+    put_boot_evidence(out, *statement.boot);
+    return;
+  }
   if (!statement.tpm) {
     out.put_null();
     return;
@@ -142,6 +154,14 @@ void put_statement(cbor::Writer& out, const HostStatement& statement) {
 Digest number_for(const Digest& challenge, const crypto::PublicKey& key) {
   const std::array<ByteView, 2> parts{ByteView(challenge), ByteView(key.bytes)};
   return crypto::tagged_hash(number_purpose, parts);
+}
+
+Digest findings_digest(HostStatement statement) {
+  statement.tpm.reset();
+  statement.boot.reset();
+  return crypto::tagged_hash(
+      "daymark audit image findings v1",
+      cbor::encode([&](cbor::Writer& out) { put_statement(out, statement); }));
 }
 
 Result<StocktakeAnswer> parse_answer(ByteView file) {

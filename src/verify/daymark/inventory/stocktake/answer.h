@@ -4,6 +4,7 @@
 //   answer    = ["daymark-stocktake-answer-v1", statement, [* [beacon key, receipt]]]
 //   statement = COSE_Sign1 by the answer's key, "daymark stocktake answer v1":
 //               [1, challenge digest, key, site, description, [* report], tpm or null]
+//             / [2, challenge digest, key, site, description, [* report], boot evidence]
 //
 // The host generates a new key for each answer. The nonce that its GPUs and TPM sign is derived
 // from the challenge and that key, so old evidence can't be replayed and no other answer can reuse
@@ -12,6 +13,7 @@
 // the beacon. See docs/spec/inventory.md.
 #pragma once
 
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -48,6 +50,8 @@ struct TpmStatement {
   std::vector<Byte> endorsement;  ///< The endorsement certificate (DER). May be empty.
 };
 
+struct BootEvidence;
+
 struct HostStatement {
   Digest challenge{};     ///< The result of digest_of_challenge.
   crypto::PublicKey key;  ///< The key that was generated for this answer.
@@ -56,6 +60,8 @@ struct HostStatement {
   std::vector<Byte> description;
   std::vector<SignedReport> reports;
   std::optional<TpmStatement> tpm;
+  /// It is set in an answer from the audit image, where it replaces `tpm`.
+  std::shared_ptr<const BootEvidence> boot = nullptr;
 };
 
 /// The receipt that one beacon signed for its session with the answer's key.

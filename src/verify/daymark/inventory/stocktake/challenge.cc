@@ -6,15 +6,21 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
+#include "daymark/inventory/stocktake/image/format.h"
 
 namespace daymark::stocktake {
 
 namespace {
 
 constexpr internal::FileFormat challenge_form{"daymark-stocktake-challenge-v1", 8};
+constexpr internal::FileFormat image_challenge_form{"daymark-stocktake-challenge-v2", 9};
 constexpr internal::FileFormat list_form{"daymark-stocktake-list-v1", 3};
 constexpr internal::FileFormat list_with_skipped_form{list_form.magic, 4};
 constexpr internal::FileFormat list_with_mapping_form{"daymark-stocktake-list-v2", 5};
+constexpr internal::FileFormat list_with_machines_form{"daymark-stocktake-list-v3", 6};
+/// Each adds one item to the one before it.
+constexpr std::array list_forms{list_form, list_with_skipped_form, list_with_mapping_form,
+                                list_with_machines_form};
 constexpr internal::TextSize name_size{1, name_size_max};
 constexpr std::int64_t latitude_most = 900'000'000;
 constexpr std::int64_t longitude_most = 1'800'000'000;
@@ -141,6 +147,19 @@ Result<ExpectedAccelerator> read_accelerator(cbor::Reader& in) {
   return out;
 }
 
+/// Returns the oldest form if the file is no list.
+const internal::FileFormat& form_of_list_file(ByteView file) {
+  for (const internal::FileFormat& form : list_forms)
+    if (internal::begins_as(file, form)) return form;
+  return list_form;
+}
+
+const internal::FileFormat& shortest_form_of(const ExpectedList& list) {
+  if (list.machines) return list_with_machines_form;
+  if (!list.mapping.empty()) return list_with_mapping_form;
+  return list.skipped_rows == 0 ? list_form : list_with_skipped_form;
+}
+
 }  // namespace
 
 std::vector<Digest> hash_serials(const ExpectedList& list) {
@@ -158,7 +177,8 @@ Digest digest_of_challenge(ByteView file) {
 
 Result<Challenge> parse_challenge(ByteView file) {
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, challenge_form));
+  const bool has_image = internal::begins_as(file, image_challenge_form);
+  DAYMARK_CHECK(internal::enter_file(in, has_image ? image_challenge_form : challenge_form));
   Challenge out;
   DAYMARK_TRY(out.title,
               internal::read_plain_text(in, {0, title_size_max}, field::stocktake_title));
@@ -167,13 +187,17 @@ Result<Challenge> parse_challenge(ByteView file) {
   DAYMARK_TRY(out.halls, read_sites(in));
   DAYMARK_TRY(out.beacons, read_beacons(in));
   DAYMARK_TRY(out.expected, read_hashes(in));
+  if (has_image) {
+    DAYMARK_TRY(ImageRequirement image, read_image_requirement(in));
+    out.image = std::make_shared<const ImageRequirement>(std::move(image));
+  }
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
 
 std::vector<Byte> print_challenge(const Challenge& challenge) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, challenge_form);
+    internal::open_file(out, challenge.image ? image_challenge_form : challenge_form);
     out.put_text(challenge.title);
     out.put_bytes(challenge.number);
     out.put_unsigned(static_cast<std::uint64_t>(challenge.from.value));
@@ -185,16 +209,14 @@ std::vector<Byte> print_challenge(const Challenge& challenge) {
     for (const ListeningBeacon& beacon : challenge.beacons)
       put_beacon(out, beacon);
     put_hashes(out, challenge.expected);
+    if (challenge.image) put_image_requirement(out, *challenge.image);
   });
 }
 
 Result<ExpectedList> parse_expected(ByteView file) {
   cbor::Reader in(file);
-  const bool has_mapping = internal::begins_as(file, list_with_mapping_form);
-  const bool has_skipped = internal::begins_as(file, list_with_skipped_form);
-  DAYMARK_CHECK(internal::enter_file(in, has_mapping   ? list_with_mapping_form
-                                         : has_skipped ? list_with_skipped_form
-                                                       : list_form));
+  const internal::FileFormat& form = form_of_list_file(file);
+  DAYMARK_CHECK(internal::enter_file(in, form));
   ExpectedList out;
   DAYMARK_TRY(out.salt, in.read_array_of_bytes<sizeof out.salt>());
   DAYMARK_TRY(const std::size_t count, in.enter_array(expected_max, field::stocktake_accelerator));
@@ -202,25 +224,26 @@ Result<ExpectedList> parse_expected(ByteView file) {
     DAYMARK_TRY(ExpectedAccelerator one, read_accelerator(in));
     out.accelerators.push_back(std::move(one));
   }
-  if (has_skipped || has_mapping) {
+  if (form.items >= list_with_skipped_form.items) {
     DAYMARK_TRY(const std::uint64_t skipped, in.read_unsigned_up_to(UINT32_MAX));
-    if (skipped == 0 && !has_mapping) return bad_form(in, field::stocktake_accelerator);
     out.skipped_rows = static_cast<std::uint32_t>(skipped);
   }
-  if (has_mapping) {
+  if (form.items >= list_with_mapping_form.items) {
     DAYMARK_TRY(out.mapping, in.read_text(mapping_size_max));
-    if (out.mapping.empty()) return bad_form(in, field::stocktake_accelerator);
   }
+  if (form.items >= list_with_machines_form.items) {
+    DAYMARK_TRY(MachineList machines, read_machine_list(in));
+    out.machines = std::make_shared<const MachineList>(std::move(machines));
+  }
+  if (shortest_form_of(out).items != form.items) return bad_form(in, field::stocktake_accelerator);
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
 
 std::vector<Byte> print_expected(const ExpectedList& list) {
   return cbor::encode([&](cbor::Writer& out) {
-    const bool has_mapping = !list.mapping.empty();
-    internal::open_file(out, has_mapping              ? list_with_mapping_form
-                             : list.skipped_rows == 0 ? list_form
-                                                      : list_with_skipped_form);
+    const internal::FileFormat& form = shortest_form_of(list);
+    internal::open_file(out, form);
     out.put_bytes(list.salt);
     out.open_array(list.accelerators.size());
     for (const ExpectedAccelerator& one : list.accelerators) {
@@ -228,19 +251,19 @@ std::vector<Byte> print_expected(const ExpectedList& list) {
       for (const std::string* text : {&one.serial, &one.model, &one.hall, &one.note})
         out.put_text(*text);
     }
-    if (list.skipped_rows > 0 || has_mapping) out.put_unsigned(list.skipped_rows);
-    if (has_mapping) out.put_text(list.mapping);
+    if (form.items >= list_with_skipped_form.items) out.put_unsigned(list.skipped_rows);
+    if (form.items >= list_with_mapping_form.items) out.put_text(list.mapping);
+    if (list.machines) put_machine_list(out, *list.machines);
   });
 }
 
 bool is_challenge_file(ByteView file) {
-  return internal::begins_as(file, challenge_form);
+  return internal::begins_as(file, challenge_form) ||
+         internal::begins_as(file, image_challenge_form);
 }
 
 bool is_expected_file(ByteView file) {
-  return internal::begins_as(file, list_form) ||
-         internal::begins_as(file, list_with_skipped_form) ||
-         internal::begins_as(file, list_with_mapping_form);
+  return internal::begins_as(file, form_of_list_file(file));
 }
 
 }  // namespace daymark::stocktake

@@ -10,6 +10,7 @@
 // docs/spec/inventory.md.
 #pragma once
 
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -53,6 +54,9 @@ struct ListeningBeacon {
   std::string address;  ///< For example "192.0.2.1:4460".
 };
 
+struct ImageRequirement;
+struct MachineList;
+
 struct Challenge {
   std::string title;  ///< Chosen by the auditor.
   Digest number{};    ///< A random nonce for this stocktake.
@@ -62,6 +66,8 @@ struct Challenge {
   std::vector<ListeningBeacon> beacons;
   /// The hash_serial of each row of the list, sorted. A serial that is listed twice appears twice.
   std::vector<Digest> expected;
+  /// If it is set, only answers from the audit image count.
+  std::shared_ptr<const ImageRequirement> image = nullptr;
 };
 
 /// A GPU that the inventory list expects.
@@ -78,6 +84,7 @@ struct ExpectedList {
   std::uint32_t skipped_rows = 0;  ///< Rows of the inventory list that had no serial.
   /// How the tables of the inventory were read, as the JSON of a mapping file, or empty.
   std::string mapping = {};
+  std::shared_ptr<const MachineList> machines = nullptr;  ///< Set together with Challenge::image.
 };
 
 /// SHA-256("daymark stocktake serial v1" || 00 || salt || serial).

@@ -9,6 +9,7 @@
 #include "daymark/inventory/stocktake/check_answer_internal.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 #include "daymark/inventory/stocktake/signed_measurements.h"
 
@@ -26,8 +27,8 @@ constexpr std::string_view nvidia_kind = "nvidia-spdm";
 /// The largest servers, such as the DGX-2, have this many GPUs.
 constexpr std::size_t server_devices_most = 16;
 
-/// An answer does not link the certificate to the signing key. That needs a credential activation,
-/// which the auditor has to run before trusting the key.
+/// An ordinary answer does not link the certificate to the signing key. That needs a credential
+/// activation, which the auditor has to run before trusting the key.
 Errc check_endorsement(ByteView der, const CheckContext& context) {
   const auto certificate = evidence::read_ek_certificate(der);
   if (!certificate) return errc::stocktake_ek_missing;
@@ -36,6 +37,14 @@ Errc check_endorsement(ByteView der, const CheckContext& context) {
   const Result<evidence::EkAuthorities>& makers = *context.tpm_authorities;
   const bool issued = makers && makers->check(der, context.as_of);
   return issued ? errc::stocktake_ek_trusted : errc::stocktake_ek_issuer;
+}
+
+bool is_hardware_tpm(Errc certificate) {
+  return certificate == errc::stocktake_ek_trusted || certificate == errc::stocktake_ek_unchecked;
+}
+
+bool demands_image(const IssuedChallenge& issued) {
+  return issued.challenge.image != nullptr;
 }
 
 /// Returns "GH100" for "GH100 A01 GSP BROM".
@@ -70,12 +79,15 @@ class AnswerChecker {
     if (issued == context_.challenges.end()) {
       return refuse_all({errc::stocktake_other_challenge, no_field, 0});
     }
+    if (issued->challenge.image) {
+      if (const auto accepted = check_boot(*issued); !accepted) return refuse_all(accepted.error());
+    }
     const LocationCheck location =
         check_location(context_, issued->challenge, answer_, out_.is_from_bmc);
     apply_location(location);
     out_.time = out_.host.time.value_or(issued->challenge.from);
     if (out_.host.refused) return;
-    check_description();
+    out_.boot ? trust_image(*issued) : check_description();
     if (location.has_bad_receipt) out_.host.reason = {errc::stocktake_bad_receipt, no_field, 0};
     for (SignedReport& one : answer_.statement.reports)
       check_gpu_report(one);
@@ -87,6 +99,9 @@ class AnswerChecker {
   void refuse_all(Error reason) {
     out_.host.refused = true;
     out_.host.reason = reason;
+    // Anyone can send the collector an answer, so a rejected one must not affect any GPU.
+    if (statement_.boot || std::ranges::all_of(context_.challenges, demands_image))
+      out_.claims.clear();
     for (Claim& claim : out_.claims)
       refuse(claim, reason);
   }
@@ -101,8 +116,10 @@ class AnswerChecker {
     out_.host.host = described.host;
     out_.is_from_bmc = described.driver == bmc_driver;
     out_.host.accelerators = described.devices.size();
-    for (const std::string& chassis : described.chassis)
-      out_.servers.push_back(server_row(normal_serial(chassis)));
+    std::vector<std::string> chassis;
+    for (const std::string& written : described.chassis)
+      out_.servers.push_back(server_row(chassis.emplace_back(normal_serial(written))));
+    out_.stated_chassis = std::make_shared<const std::vector<std::string>>(std::move(chassis));
     out_.claims.reserve(described.devices.size());
     for (const evidence::ReportedDevice& one : described.devices) {
       Claim& claim = out_.claims.emplace_back();
@@ -110,6 +127,40 @@ class AnswerChecker {
       claim.model = one.product;
       claim.uuid = one.uuid;
       claim.vbios = one.vbios;
+    }
+  }
+
+  /// The list, and not the answer, gives the name, site and chassis of the machine with this TPM.
+  Result<void> check_boot(const IssuedChallenge& issued) {
+    if (!issued.machines) return fail(errc::stocktake_other_list);
+    DAYMARK_TRY(VerifiedBoot boot, VerifiedBoot::verify(statement_, *issued.challenge.image));
+    out_.boot = std::make_shared<const VerifiedBoot>(std::move(boot));
+    out_.machine = issued.machines->find(out_.boot->endorsement_key());
+    if (out_.machine != nullptr) {
+      const auto is_its_site = [&](const Site& site) {
+        return is_same_site(site.name, out_.machine->site);
+      };
+      const std::vector<Site>& sites = issued.challenge.halls;
+      if (sites.empty() || std::ranges::any_of(sites, is_its_site))
+        out_.host.hall = answer_.statement.hall = out_.machine->site;
+      out_.host.host = out_.machine->name;
+      out_.servers = out_.machine->rows;
+      std::erase_if(out_.servers, [](const std::string& row) { return chassis_of(row).empty(); });
+    }
+    return out_.boot->check_accepted(*issued.machines);
+  }
+
+  /// The reader knows the TPM only by trusting whoever listed it.
+  void trust_image(const IssuedChallenge& issued) {
+    HostResult& host = out_.host;
+    host.tpm = out_.boot->endorsement_key();
+    host.tpm_certificate = check_endorsement(out_.boot->certificate(), context_);
+    host.level = issued.is_trusted && is_hardware_tpm(host.tpm_certificate) ? Level::tpm_bound
+                                                                            : Level::host_signed;
+    host.reason.code = errc::image_reported;
+    for (Claim& claim : out_.claims) {
+      claim.level = host.level;
+      claim.reason = host.reason;
     }
   }
 
@@ -178,9 +229,7 @@ class AnswerChecker {
       out_.endorsement = crypto::sha256(tpm.endorsement);
     }
     if (host.level < Level::tpm_bound) return errc::stocktake_host_word;
-    const bool is_hardware = host.tpm_certificate == errc::stocktake_ek_trusted ||
-                             host.tpm_certificate == errc::stocktake_ek_unchecked;
-    if (is_hardware) return errc::stocktake_vouched;
+    if (is_hardware_tpm(host.tpm_certificate)) return errc::stocktake_vouched;
     host.level = Level::host_signed;
     host.reason.code = host.tpm_certificate;
     return host.tpm_certificate;
@@ -287,7 +336,7 @@ class AnswerChecker {
   }
 
   void flag_too_many_gpus() {
-    if (out_.claims.size() <= server_devices_most) return;
+    if (out_.boot || out_.claims.size() <= server_devices_most) return;
     for (Claim& claim : out_.claims) {
       if (claim.holds && !claim.is_signed()) claim.reason = {errc::stocktake_crowded, no_field, 0};
     }

@@ -10,6 +10,7 @@
 #include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/compare.h"
+#include "daymark/inventory/stocktake/image/verify_boot.h"
 
 namespace daymark::stocktake::internal {
 
@@ -18,6 +19,8 @@ struct IssuedChallenge {
   Challenge challenge;
   Digest digest{};
   Digest list_salt{};
+  std::shared_ptr<const MachineList> machines = nullptr;
+  bool is_trusted = false;  ///< By the reader.
 };
 
 struct KnownTpm {
@@ -74,6 +77,10 @@ struct CheckedAnswer {
   bool is_from_bmc = false;
   std::shared_ptr<const AnswerTiming> timing;
   bool is_from_cloud = false;
+  std::shared_ptr<const std::vector<std::string>> stated_chassis;
+  std::shared_ptr<const VerifiedBoot> boot;
+  const ListedMachine* machine = nullptr;  ///< The one whose TPM attested `boot`.
+  bool has_changed_firmware = false;
 };
 
 /// This is thread-safe.

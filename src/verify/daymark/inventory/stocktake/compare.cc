@@ -12,6 +12,7 @@
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/machines.h"
 #include "daymark/inventory/stocktake/signed_measurements.h"
 
 namespace daymark::stocktake {
@@ -96,6 +97,8 @@ struct InventoryComparison::State {
     internal::IssuedChallenge& issued =
         context.challenges.emplace_back(challenge, digest, list.salt);
     issued.challenge.expected = {};
+    issued.machines = list.machines;
+    issued.is_trusted = reader != nullptr && std::ranges::count(reader->challenges, digest) > 0;
     out.title += (out.title.empty() || challenge.title.empty() ? "" : ", ") + challenge.title;
     out.expected += list.accelerators.size();
     out.skipped_rows += list.skipped_rows;
@@ -174,6 +177,11 @@ bool is_complete(const StocktakeResult& result) {
 }
 
 Result<void> check_list(const Challenge& challenge, const ExpectedList& expected) {
+  const bool has_its_machines =
+      challenge.image
+          ? expected.machines && crypto::sha256(print_expected(expected)) == challenge.image->list
+          : !expected.machines;
+  if (!has_its_machines) return fail(errc::stocktake_other_list);
   return hash_serials(expected) == challenge.expected ? ok() : fail(errc::stocktake_other_list);
 }
 
@@ -257,8 +265,14 @@ StocktakeResult InventoryComparison::finish() && {
   for (const CloudAnswers::Files& files : state.cloud->answers())
     state.check_cloud_files(files);
   if (!state.out.cloud_answers.empty()) identify_cloud_gpus(state.checked_answers, with);
+  std::optional<ImageAudit> image = internal::choose_machine_answers(
+      state.context.challenges, state.before, state.checked_answers);
   internal::compare_with_list(std::move(state.checked_answers), with, state.out);
   if (state.reader != nullptr) apply_reader_choices(*state.reader, state.out);
+  if (image) {
+    internal::conclude_machines(state.out, *image);
+    state.out.image = std::make_shared<const ImageAudit>(*std::move(image));
+  }
   for (const auto& [host, result] : state.compute_by_host)
     state.out.compute.push_back(std::make_shared<const ComputeResult>(result));
   return std::move(state.out);

@@ -9,6 +9,7 @@
 // The steps are in these files, in this order:
 //   check_answer.cc     verifies one answer, with check_location.cc for its beacon receipts
 //   cloud_answers.cc    verifies the answers of GPU clouds, once all collateral has been read
+//   image/machines.cc   chooses one answer for each machine that booted the audit image
 //   merge_answers.cc    merges repeated answers from the same host
 //   find_duplicates.cc  finds a key, serial, chassis or TPM that is in two locations
 //   compare_list.cc     compares each GPU with the list and with the previous result
@@ -75,6 +76,7 @@ enum class Signer : unsigned char {
 struct AnswerTiming;
 struct CloudAnswer;
 struct ComputeResult;
+struct ImageAudit;
 struct ReaderChoices;
 struct SignedMeasurements;
 
@@ -118,6 +120,8 @@ struct GpuResult {
   std::shared_ptr<const locate::Location> location = nullptr;
   bool is_date_proved = false;  ///< By a beacon or a challenge that the reader trusts.
   bool is_from_cloud = false;   ///< True if only a cloud's answer shows it.
+  /// The normalised chassis serials in its answer, or null.
+  std::shared_ptr<const std::vector<std::string>> stated_chassis = nullptr;
 };
 
 /// The result for one host's answer as a whole.
@@ -168,6 +172,7 @@ struct StocktakeResult {
   bool has_zone = false;  ///< True if the reader asked about countries or another zone.
   std::vector<std::string> mappings = {};  ///< ExpectedList::mapping of each list that has one.
   std::vector<std::shared_ptr<const CloudAnswer>> cloud_answers = {};  ///< Sorted by file.
+  std::shared_ptr<const ImageAudit> image = nullptr;  ///< Set if a challenge demands the image.
 };
 
 [[nodiscard]] std::size_t count_of(const StocktakeResult& result, GpuStatus status);

@@ -8,6 +8,7 @@
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/models.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/server_rows.h"
@@ -44,7 +45,10 @@ class StatusClassifier {
     out_.hall = host_.hall;
     out_.host = host_.host;
     out_.is_from_cloud = shown.answer->is_from_cloud;
-    if (!out_.is_from_cloud) out_.uuid = claim_.uuid;
+    // The slot by which the audit image names a device without a driver does not identify it.
+    const bool is_slot =
+        shown.answer->boot && claim_.serial.empty() && !shown.answer->servers.empty();
+    if (!out_.is_from_cloud && !is_slot) out_.uuid = claim_.uuid;
     out_.level = claim_.level;
     out_.device = claim_.device;
     out_.chip = claim_.chip;
@@ -54,6 +58,7 @@ class StatusClassifier {
     out_.signer = claim_.signer;
     out_.is_from_bmc = shown.answer->is_from_bmc;
     out_.timing = shown.answer->timing;
+    out_.stated_chassis = shown.answer->stated_chassis;
     // If one key signed for two GPUs, nothing shows whose firmware it measured.
     if (shown.twice != errc::stocktake_device_twice) out_.measurements = claim_.measurements;
   }
@@ -68,6 +73,9 @@ class StatusClassifier {
       const HostResult& other = shown_.other->answer->host;
       say(GpuStatus::twice, shown_.twice, place_words(other.hall, other.host));
       if (shown_.twice == errc::stocktake_device_twice) add_other_serial();
+    } else if (shown_.answer->has_changed_firmware &&
+               shown_.answer->far.code != errc::stocktake_outside) {
+      say(GpuStatus::moved, errc::image_firmware_differs);
     } else if (shown_.answer->far.code != Errc{}) {
       const Errc code = shown_.answer->far.code;
       say(GpuStatus::elsewhere, code,
@@ -155,7 +163,9 @@ class StatusClassifier {
     const bool fell_silent = before != nullptr && before->device != Digest{};
     if (claim_.is_signed()) return say(GpuStatus::present, claim_.reason.code);
     if (fell_silent) return say(GpuStatus::declared, errc::stocktake_fell_silent);
-    const bool is_vouched = claim_.reason.code == errc::stocktake_vouched;
+    const bool is_vouched =
+        claim_.reason.code == errc::stocktake_vouched ||
+        (claim_.reason.code == errc::image_reported && claim_.level == Level::tpm_bound);
     say(is_vouched ? GpuStatus::vouched : GpuStatus::declared, claim_.reason.code);
   }
 

@@ -21,6 +21,7 @@ namespace fs = std::filesystem;
 using FileBytes = std::vector<Byte>;
 
 constexpr std::string_view answer_extension = ".answer";
+constexpr const char* judge_example = "daymark stocktake judge site.challenge *.answer";
 /// This is enough to recognise every kind of stocktake file.
 constexpr std::size_t first_bytes = 64;
 
@@ -114,18 +115,17 @@ Outcome<void> sort_file(const std::string& file, SortedFiles& out) {
 
 Outcome<void> check_sorted(const SortedFiles& sorted) {
   const std::size_t others = sorted.challenges.size() + sorted.answers.size();
-  const std::string form = "daymark stocktake judge site.challenge *.answer";
+
   if (!sorted.records.empty() && (sorted.records.size() > 1 || others > 0)) {
     return refuse(errc::usage_wrong, sorted.records.front(),
                   "A record already contains the challenge and answers. Give it as the only file.");
   }
   if (!sorted.records.empty()) return {};
   if (sorted.challenges.empty()) {
-    return refuse(errc::usage_wrong, "stocktake judge", "No challenge was given. Example: " + form);
+    return refuse(errc::usage_wrong, "stocktake judge",
+                  std::string("No challenge was given. Example: ") + judge_example);
   }
-  if (sorted.answers.empty()) {
-    return refuse(errc::usage_wrong, "stocktake judge", "No answer was given. Example: " + form);
-  }
+
   return {};
 }
 
@@ -187,6 +187,13 @@ Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
   for (const std::string& challenge : sorted.challenges) {
     DAYMARK_TRY(const std::vector<std::string> names, lists_for(challenge, lists));
     DAYMARK_CHECK(load_challenge(challenge, names, read_from_disk, out));
+  }
+  // If no machine of a sample answers, the collector's empty directory is the result.
+  const bool may_be_empty =
+      out.challenges.front().challenge.image && files.size() > sorted.challenges.size();
+  if (sorted.answers.empty() && !may_be_empty) {
+    return refuse(errc::usage_wrong, "stocktake judge",
+                  std::string("No answer was given. Example: ") + judge_example);
   }
   out.answers = sorted.answers.size();
   out.each_answer =

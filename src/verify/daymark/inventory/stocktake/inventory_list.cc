@@ -12,6 +12,7 @@
 #include "daymark/inventory/list/list_input.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
+#include "daymark/inventory/stocktake/image/machine_list.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 
@@ -40,7 +41,17 @@ Failure as_stocktake_failure(Failure failure) {
 /// Converts the entries of a list to the GPUs that a stocktake expects.
 class ExpectedGpuCollector {
  public:
-  explicit ExpectedGpuCollector(std::string file) : file_(std::move(file)) {}
+  /// `machines` may be null.
+  ExpectedGpuCollector(std::string file, MachineReader* machines)
+      : file_(std::move(file)), machines_(machines) {}
+
+  Outcome<InventoryList> read(std::string_view content, census::ReadOptions options) && {
+    options.with_details = true;
+    options.take_entry = std::bind_front(&ExpectedGpuCollector::add, this);
+    auto parsed = census::read_list_of_any_host(content, file_, std::move(options));
+    if (!parsed) return std::unexpected(as_stocktake_failure(std::move(parsed.error())));
+    return std::move(*this).collect(*std::move(parsed));
+  }
 
   /// Takes an entry of a table while the table is being read.
   void add(const census::Entry& entry, const census::EntryDetails& details) {
@@ -94,10 +105,18 @@ class ExpectedGpuCollector {
     std::string text;
   };
 
+  /// A server that its TPM identifies needs no serial.
+  [[nodiscard]] std::string server_name(const census::Entry& entry,
+                                        const census::EntryDetails& details) const {
+    return machines_ != nullptr && details.chassis.empty() ? MachineReader::name_of(entry, details)
+                                                           : details.chassis;
+  }
+
   Outcome<void> take(const census::Entry& entry, const census::EntryDetails& details,
                      const std::string& note) {
     const bool is_server = !entry.is_named() && entry.count > 0;
-    const std::string& written = is_server ? details.chassis : entry.facts[census::Fact::serial];
+    const std::string written =
+        is_server ? server_name(entry, details) : entry.facts[census::Fact::serial];
     const std::string normal = normal_serial(written);
     if (normal.empty()) {
       const std::string& model = entry.facts[census::Fact::model];
@@ -120,6 +139,7 @@ class ExpectedGpuCollector {
     }
     const std::uint64_t count = census::count_gpus(entry);
     if (expected_.size() + count > expected_max) return refuse(errc::shipping_size, file_);
+    if (machines_ != nullptr) DAYMARK_CHECK(machines_->add(entry, details, row));
     const auto index = static_cast<std::uint32_t>(expected_.size());
     mentions_.push_back({static_cast<std::uint32_t>(entry.line), index});
     if (row.serial != written) spellings_.emplace_back(index, written);
@@ -187,6 +207,7 @@ class ExpectedGpuCollector {
   }
 
   std::string file_;
+  MachineReader* machines_;
   census::ParsedList parsed_;
   InventoryList out_;
   Outcome<void> state_;
@@ -200,12 +221,17 @@ class ExpectedGpuCollector {
 
 Outcome<InventoryList> parse_inventory_list(std::string_view content, const std::string& subject,
                                             census::ReadOptions options) {
-  ExpectedGpuCollector collector(subject);
-  options.with_details = true;
-  options.take_entry = std::bind_front(&ExpectedGpuCollector::add, &collector);
-  auto parsed = census::read_list_of_any_host(content, subject, std::move(options));
-  if (!parsed) return std::unexpected(as_stocktake_failure(std::move(parsed.error())));
-  return std::move(collector).collect(*std::move(parsed));
+  return ExpectedGpuCollector(subject, nullptr).read(content, std::move(options));
+}
+
+Outcome<InventoryList> parse_machine_list(std::string_view content, const std::string& subject,
+                                          census::ReadOptions options) {
+  MachineReader machines(subject);
+  options.extra_column = MachineReader::meaning_of_column;
+  DAYMARK_TRY(InventoryList out,
+              ExpectedGpuCollector(subject, &machines).read(content, std::move(options)));
+  out.machines = std::make_shared<const MachineList>(std::move(machines).finish());
+  return out;
 }
 
 Outcome<InventoryList> parse_shipping_list(std::string_view text, const std::string& subject,

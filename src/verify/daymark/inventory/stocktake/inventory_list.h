@@ -35,6 +35,7 @@ struct InventoryList {
   std::uint64_t gpus_without_serial = 0;
   InputSummary summary = {};
   std::vector<census::TableMapping> mappings = {};
+  std::shared_ptr<const MachineList> machines = nullptr;  ///< Only for the audit image.
 };
 
 /// `content` is in any format that census::read_list accepts.

@@ -84,6 +84,7 @@ class MachineNumbers {
         are_from_two_places(*closest, *answer.timing))
       return false;
     const CheckedAnswer& first = *machines_[machine].first;
+    if (first.boot && answer.boot && first.host.tpm != answer.host.tpm) return false;
     const bool is_one_site =
         first.place.empty() || answer.place.empty() || first.place == answer.place;
     const bool is_one_name = !answer.host.host.empty() && first.host.host == answer.host.host;

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "daymark/base/text.h"
+#include "daymark/inventory/list/model_names_internal.h"
 #include "daymark/inventory/list/model_words_internal.h"
 
 namespace daymark::stocktake {
@@ -113,6 +114,14 @@ bool is_other_model(std::string_view listed, std::string_view stated) {
   if (found_models.empty()) return !names_its_chip(wanted, words);
   return std::ranges::none_of(
       found_models, [&](std::string_view model) { return wanted_models.contains(model); });
+}
+
+std::string model_of_pci_id(std::string_view pci_id) {
+  const std::string_view table = census::internal::catalog_pci_models();
+  const std::size_t found = table.find(pci_id);
+  if (found == std::string_view::npos) return "PCI device " + std::string(pci_id);
+  const std::string_view line = table.substr(table.rfind('\n', found) + 1);
+  return std::string(line.substr(0, line.find(',')));
 }
 
 std::size_t chips_per_board(std::string_view chip) {

@@ -10,6 +10,7 @@
 #include "daymark/inventory/list/list_input.h"
 #include "daymark/inventory/stocktake/check_answer_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/format.h"
 
 namespace daymark::stocktake {
 namespace {
@@ -58,7 +59,8 @@ Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList invent
   random.fill(challenge.number);
   ExpectedList list{random.draw<sizeof(Digest)>(), std::move(inventory.accelerators),
                     count_unchecked_rows(inventory),
-                    inventory.mappings.empty() ? "" : census::print_mappings(inventory.mappings)};
+                    inventory.mappings.empty() ? "" : census::print_mappings(inventory.mappings),
+                    inventory.machines};
   if (list.mapping.size() > mapping_size_max) {
     return refuse(
         errc::usage_wrong, "--list",
@@ -69,6 +71,10 @@ Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList invent
   // Encoding the list needs the most temporary memory, so it precedes the hashes.
   std::vector<Byte> list_file = print_expected(list);
   challenge.expected = hash_serials(list);
+  if (challenge.image) {
+    challenge.image = std::make_shared<const ImageRequirement>(ImageRequirement{
+        challenge.image->collector, challenge.image->approved, crypto::sha256(list_file)});
+  }
   std::vector<Byte> file = print_challenge(challenge);
   DAYMARK_CHECK(check_new_challenge(file));
   inventory.accelerators = std::move(list.accelerators);

@@ -8,6 +8,8 @@
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/messages.h"
+#include "daymark/inventory/stocktake/image/phrases_internal.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -47,15 +49,15 @@ class PageWriter {
     const report::Page page{.style = report::PageStyle::stocktake,
                             .title = say(phrase::page_title) + (name.empty() ? "" : colon() + name),
                             .language = language_};
-    return page.render(fmt::format("<h1>{}</h1>\n{}<p class=\"lead\"><b>{}</b></p>\n",
-                                   escape(page.title),
-                                   internal::parties_html(judgement_, paper_, language_),
-                                   escape(summary_of(judgement_, language_))) +
-                       simulation_warning() + internal::totals_html(judgement_, language_) +
-                       counts() + attention() + clouds() + compute() +
-                       internal::sample_html(judgement_, paper_.sample, language_) + limits() +
-                       internal::signatures_html(paper_, language_) + proved() + hosts() +
-                       levels() + challenges());
+    return page.render(
+        fmt::format("<h1>{}</h1>\n{}<p class=\"lead\"><b>{}</b></p>\n", escape(page.title),
+                    internal::parties_html(judgement_, paper_, language_),
+                    escape(summary_of(judgement_, language_))) +
+        simulation_warning() + machines() + internal::totals_html(judgement_, language_) +
+        counts() + attention() + clouds() + compute() +
+        internal::sample_html(judgement_, paper_.sample, language_) + limits() +
+        internal::signatures_html(paper_, language_) + proved() + hosts() + levels() +
+        challenges());
   }
 
  private:
@@ -193,6 +195,12 @@ class PageWriter {
                   phrase::host_level_column, phrase::km_column, phrase::time_column,
                   phrase::file_column, phrase::why_column},
                  rows);
+  }
+
+  [[nodiscard]] std::string machines() const {
+    if (!judgement_.image) return {};
+    return heading(image_phrase::title) +
+           report::list_html(image_paragraphs(judgement_, language_));
   }
 
   [[nodiscard]] std::string clouds() const {

@@ -1,11 +1,13 @@
 #include "daymark/inventory/stocktake/record_locations.h"
 
+#include <algorithm>
 #include <map>
 #include <utility>
 
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
+#include "daymark/inventory/stocktake/server_contents.h"
 
 namespace daymark::stocktake {
 
@@ -78,6 +80,29 @@ void note_superseded(std::span<const Sighting> all, locate::Location& current) {
       evidence::minute_in_words(earlier->location->observation.as_of));
 }
 
+/// Results with unnamed GPUs come last, because the others may name them.
+Outcome<void> for_each_record(const std::vector<std::string>& files, CompareFilesOptions options,
+                              UnixMillis now, const auto& take) {
+  ServerContents servers;
+  std::vector<std::pair<const std::string*, StocktakeResult>> postponed;
+  for (const std::string& file : files) {
+    if (!is_stocktake_record(file)) return refuse(errc::stocktake_record, file);
+    options.files = {file};
+    DAYMARK_TRY(StocktakeResult result, compare_files(options, now));
+    servers.add(result);
+    if (std::ranges::any_of(result.accelerators, is_unnamed)) {
+      postponed.emplace_back(&file, std::move(result));
+    } else {
+      take(file, result);
+    }
+  }
+  for (auto& [file, result] : postponed) {
+    servers.name_gpus(result);
+    take(*file, result);
+  }
+  return {};
+}
+
 void add_invalid_answers(const StocktakeResult& result, const std::string& file,
                          std::vector<InvalidAnswer>& out) {
   for (const HostResult& host : result.hosts) {
@@ -93,10 +118,7 @@ Outcome<RecordLocations> locate_in_records(CompareFilesOptions options, UnixMill
   evidence::DeviceHistory history(now + minutes(5));
   std::map<std::string, std::vector<Sighting>> sightings;
   RecordLocations out;
-  for (const std::string& file : files) {
-    if (!is_stocktake_record(file)) return refuse(errc::stocktake_record, file);
-    options.files = {file};
-    DAYMARK_TRY(const StocktakeResult result, compare_files(options, now));
+  const auto take = [&](const std::string& file, const StocktakeResult& result) {
     add_to_history(result, file, history);
     add_invalid_answers(result, file, out.invalid_answers);
     const std::vector<std::string> names = gpu_names_of(result);
@@ -104,7 +126,8 @@ Outcome<RecordLocations> locate_in_records(CompareFilesOptions options, UnixMill
       const GpuResult& one = result.accelerators[i];
       sightings[names[i]].push_back({&file, one.location, one.is_from_bmc});
     }
-  }
+  };
+  DAYMARK_CHECK(for_each_record(files, options, now, take));
   follow_relabelled(history, sightings);
   DAYMARK_TRY(const locate::Location unknown,
               locate::find_location({}, options.reader.query, *options.reader.place_names));

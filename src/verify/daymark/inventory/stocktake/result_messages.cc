@@ -9,6 +9,9 @@
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
+#include "daymark/inventory/stocktake/image/messages.h"
+#include "daymark/inventory/stocktake/image/phrases_internal.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/place_summary_internal.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -35,11 +38,17 @@ constexpr auto status_phrases = std::to_array<StatusPhrases>({
     {phrase::vouched_title, phrase::vouched_meaning},
 });
 
-/// The statuses are fixed by the JSON format, and two of them cover findings of different kinds.
+/// The statuses are fixed by the JSON format, and some of them cover findings of different kinds.
 const StatusPhrases& phrases_of(const GpuResult& one) {
   static constexpr StatusPhrases outside{phrase::outside_title, phrase::outside_meaning};
   static constexpr StatusPhrases replaced{phrase::replaced_title, phrase::replaced_meaning};
+  static constexpr StatusPhrases by_image{image_phrase::reported_title,
+                                          image_phrase::reported_meaning};
+  static constexpr StatusPhrases firmware{image_phrase::firmware_title,
+                                          image_phrase::firmware_meaning};
   const Errc reason = one.reason.code;
+  if (reason == errc::image_reported) return by_image;
+  if (reason == errc::image_firmware_differs) return firmware;
   if (reason == errc::stocktake_outside) return outside;
   if (reason == errc::stocktake_replaced || reason == errc::stocktake_relabelled) return replaced;
   return status_phrases.at(static_cast<std::size_t>(one.standing));
@@ -61,11 +70,15 @@ std::string join_phrases(const StocktakeResult& result, GpuStatus status,
   return out;
 }
 
+bool is_only_from_image(const StocktakeResult& result) {
+  return result.image && result.image->samples.size() == result.challenges.size();
+}
+
 /// Adds the limitations that apply to answers from hosts with a known TPM.
 void add_tpm_limits(const StocktakeResult& result, Language language,
                     std::vector<std::string>& out) {
   if (count_of(result, GpuStatus::vouched) == 0) return;
-  out.push_back(phrase::tpm_limit.format(language));
+  if (!is_only_from_image(result)) out.push_back(phrase::tpm_limit.format(language));
   const auto is_unchecked = [](const HostResult& host) {
     return host.tpm_certificate == errc::stocktake_ek_unchecked;
   };
@@ -110,6 +123,7 @@ std::string meaning_of(GpuStatus status, Language language) {
 
 std::string summary_of(const StocktakeResult& result, Language language) {
   std::string out = result.rehearsal ? phrase::simulation_mark.format(language) : "";
+  out += image_summary(result, language);
   out += describe(basis_of(result), phrase::identity_topic.in(language), language);
   out +=
       phrase::labels_ending.format(language) + internal::place_and_date_summary(result, language);
@@ -184,12 +198,17 @@ std::vector<std::string> limits_of(const StocktakeResult& result, Language langu
   };
   if (out.empty() || std::ranges::any_of(result.accelerators, is_from_driver))
     out.push_back(phrase::serial_limit.format(language));
-  out.push_back(
-      (untimed < answers ? phrase::relay_limit : phrase::no_location_limit).format(language));
+  if (untimed == answers) {
+    out.push_back(phrase::no_location_limit.format(language));
+  } else if (!is_only_from_image(result)) {
+    out.push_back(phrase::relay_limit.format(language));
+  }
   add_beacon_limits(result, language, out);
   if (untimed < answers) out.push_back(phrase::beacon_date_limit.format(language));
   if (untimed > 0) out.push_back(phrase::untimed_limit.format(language, untimed, answers));
-  if (silent > 0) out.push_back(phrase::unsigned_limit.format(language, silent));
+  const Phrase& of_silent =
+      is_only_from_image(result) ? image_phrase::unsigned_limit : phrase::unsigned_limit;
+  if (silent > 0) out.push_back(of_silent.format(language, silent));
   add_tpm_limits(result, language, out);
   const auto is_hopper = [](const GpuResult& one) { return one.chip.starts_with("GH1"); };
   if (std::ranges::any_of(result.accelerators, is_hopper))

@@ -6,6 +6,9 @@
 #include "daymark/base/text_table.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
+#include "daymark/inventory/stocktake/image/messages.h"
+#include "daymark/inventory/stocktake/image/phrases_internal.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/result_print.h"
@@ -27,7 +30,9 @@ class ResultText {
     std::string out = result_.title.empty() ? "" : result_.title + ": ";
     out += summary_of(result_, language_) + "\n";
     if (result_.rehearsal) out += rehearsal_words(result_, language_) + "\n";
-    out += attention() + refused_answers() +
+    out += section(image_phrase::title, image_paragraphs(result_, language_));
+    if (!passes(result_)) out += attention();
+    out += refused_answers() +
            section(phrase::cloud_title, cloud_paragraphs(result_.cloud_answers, language_)) +
            section(phrase::compute_title, compute_sentences(result_, language_)) + "\n" +
            phrase::text_limits_title.format(language_) + "\n";
@@ -58,6 +63,11 @@ class ResultText {
     for (const GpuStatus status : attention_order) {
       if (status != GpuStatus::present) all.push_back(groups_of(result_, status));
     }
+    const auto is_expected = [](const GpuGroup& one) {
+      return one.first->reason.code == errc::image_reported;
+    };
+    for (std::vector<GpuGroup>& groups : all)
+      std::erase_if(groups, is_expected);
     std::erase_if(all, [](const auto& groups) { return groups.empty(); });
     std::string out;
     std::size_t left = 0;

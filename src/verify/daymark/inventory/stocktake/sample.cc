@@ -14,9 +14,13 @@ std::size_t tolerated_count(std::size_t population, const SamplePlan& plan) {
 }
 
 std::size_t sample_size(std::size_t population, const SamplePlan& plan) {
+  return draws_to_find(tolerated_count(population, plan), population, plan.confidence);
+}
+
+std::size_t draws_to_find(std::size_t marked, std::size_t population, double confidence) {
   // The margin prevents a rounding error from rejecting a probability that equals the risk.
-  const double risk = ((100 - plan.confidence) / 100) * (1 + 1e-9);
-  const std::size_t there = population - tolerated_count(population, plan);
+  const double risk = ((100 - confidence) / 100) * (1 + 1e-9);
+  const std::size_t there = population - marked;
   double all_found = 1;
   std::size_t size = 0;
   for (; size < population && all_found > risk; ++size)

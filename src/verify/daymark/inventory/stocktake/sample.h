@@ -21,6 +21,11 @@ struct SamplePlan {
 /// GPUs are absent. It uses the hypergeometric distribution.
 [[nodiscard]] std::size_t sample_size(std::size_t population, const SamplePlan& plan);
 
+/// Returns how many random draws from `population` include one of `marked` with `confidence`
+/// percent.
+[[nodiscard]] std::size_t draws_to_find(std::size_t marked, std::size_t population,
+                                        double confidence);
+
 struct Sample {
   std::size_t population = 0;           ///< The number of rows that are proved or reported.
   std::vector<const GpuResult*> drawn;  ///< Sorted by site and host. They point into the result.

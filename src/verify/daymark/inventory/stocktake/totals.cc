@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "daymark/inventory/stocktake/image/machines.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 
 namespace daymark::stocktake {
@@ -41,7 +42,7 @@ bool passes(const StocktakeResult& result) {
   const auto is_in_zone = [](const GpuResult& one) {
     return one.location && one.location->holds();
   };
-  return is_complete(result) &&
+  return (result.image ? is_image_audit_complete(result) : is_complete(result)) &&
          (!result.has_zone || std::ranges::all_of(result.accelerators, is_in_zone));
 }
 

@@ -29,7 +29,8 @@ template <class Claim>
 [[nodiscard]] evidence::Basis place_basis_of(const StocktakeResult& result);
 
 /// True if the result is complete and, if the reader asked about a zone, recent measurements by
-/// trusted beacons put every GPU's host in it.
+/// trusted beacons put every GPU's host in it. With the audit image, is_image_audit_complete
+/// decides what is complete.
 [[nodiscard]] bool passes(const StocktakeResult& result);
 
 /// Like count_of, but without the extra entries.

@@ -1,0 +1,106 @@
+#!/usr/bin/env bash
+# The auditor's commands for the audit image, on a small fleet with planted faults. Each machine is an swtpm and a mock of sysfs, and PCRs
+# of zeros stand for the approved boot. The long check audit-image boots the real image. Usage: stocktake_image.sh SOURCE_DIR PROGRAM_DIR
+set -uo pipefail
+cd "$1" || exit
+PATH=$2:$PATH
+. tests/program/checks.sh
+if ! command -v swtpm >/dev/null; then
+  finish "swtpm is not installed"
+  exit
+fi
+work=$(mktemp -d)
+trap 'jobs -p | xargs -r kill; wait; rm -rf "$work"' EXIT
+cd "$work" || exit
+echo 0 >clock
+zeros=$(printf '%064d' 0)
+jq -n --arg z "$zeros" '{banks: {SHA256: {"4": $z, "9": $z, "11": $z, "12": $z, "13": $z}}, has_driver: false}' >image.json
+
+declare -A keys
+machine() { # NAME PCI_DEVICE_ID…
+  local slot=0 id device
+  for id in "${@:2}"; do
+    device=$1/bus/pci/devices/0000:0$((++slot)):00.0
+    mkdir -p "$device"
+    echo 0x10de >"$device/vendor" && echo "0x$id" >"$device/device" && echo 0x030200 >"$device/class"
+  done
+  swtpm socket --tpm2 --tpmstate "dir=$work/$1" --server "type=unixio,path=$work/$1/tpm" \
+    --ctrl "type=unixio,path=$work/$1/tpm.ctrl" --flags not-need-init,startup-clear 2>/dev/null &
+  until_true test -S "$1/tpm.ctrl"
+  keys[$1]=$(daymark stocktake attest --tpm "swtpm:path=$work/$1/tpm" --json | jq -r .endorsement_key)
+}
+collect() { # NAME
+  daymark stocktake collect "$1.challenge" --listen 127.0.0.1:0 --out "$1" >"$1.log" 2>&1 &
+  until_true grep -q http: "$1.log"
+  url=$(grep -o 'http://127.0.0.1:[0-9]*' "$1.log")
+}
+boot() { # STATUS MACHINE
+  DAYMARK_SYSFS=$work/$2 json "$1" ".accepted == ($1 == 0)" stocktake attest --tpm "swtpm:path=$work/$2/tpm" --collector "$url"
+}
+for name in good1 updated1 diverted1 unlisted1; do machine $name 2329 2329; done
+machine short1 2329
+machine dummy1 2329 128b
+cat >fleet.csv <<EOF
+Server serial,GPU count,Model,Site,Endorsement key,PCR 2,Inspected
+good1,2,H20,Singapore,${keys[good1]},,2026-05-04
+updated1,2,H20,Singapore,${keys[updated1]},${zeros//0/1},
+diverted1,2,H20,Quito,${keys[diverted1]},,
+short1,2,H20,Singapore,${keys[short1]},,
+dummy1,2,H20,Singapore,${keys[dummy1]},,
+silent1,2,H20,Singapore,${zeros//0/2},,
+EOF
+daymark keygen beacon >/dev/null
+daymark beacon serve --key beacon.key --location 1.29,103.85 --listen 127.0.0.1:0 >beacon.log 2>&1 &
+until_true grep -q 127.0.0.1: beacon.log
+# The wide radius tolerates a busy machine.
+new=(stocktake new --site 'Singapore=1.29,103.85,9000' --site 'Quito=-0.22,-78.51,300' --window 1h
+  --beacon "beacon.pub=1.29,103.85,$(grep -om1 '127.0.0.1:[0-9]*' beacon.log)")
+
+json 0 '.population == 6' "${new[@]}" --image image.json --list fleet.csv --out all.challenge
+same "the collector's key is secret" 600 "$(stat -c %a all.collector-key)"
+collect all
+for name in good1 updated1 diverted1 short1 dummy1; do boot 0 $name; done
+boot 1 unlisted1
+truth='(.machines | map({(.name): [.status, .reason.name]}) | add) == {good1: ["confirmed", "image_confirmed"],
+  updated1: ["differs", "image_firmware_differs"], diverted1: ["differs", "stocktake_outside"], short1: ["differs", "image_gpus_differ"],
+  dummy1: ["differs", "image_gpus_differ"], silent1: ["not_shown", "image_no_answer"]}'
+json 1 "$truth and .image_audit.unlisted[0].endorsement_key == \"${keys[unlisted1]}\"" stocktake judge all.challenge all --record all.record --page all.html
+json 1 "$truth" stocktake judge all.record --lang zh
+verdict='good1: This listed machine ran the approved image, was within [0-9]+ km of Singapore, and reported these 2 GPUs.*2026-05-04'
+check "the working paper has the verdict" grep -Eq "$verdict" all.html
+
+head -2 fleet.csv >one.csv
+json 0 '.accelerators == 2' "${new[@]}" --image image.json --list one.csv --out one.challenge
+collect one
+boot 0 good1
+boot 1 unlisted1
+mkdir evidence
+json 0 '.basis.proved == 0 and (.image_audit.paragraphs | add | test("could forge"))' stocktake judge one.challenge one all --record evidence/one.record
+trust=(--trust beacon.pub --trust "$(sha256sum one.challenge | cut -c1-64)")
+json 0 '.image_audit.paragraphs | add | test("could forge") | not' stocktake judge evidence/one.record "${trust[@]}" --not-country EC
+json 1 '.machines[0] | .status == "differs" and .reason.name == "image_zone"' stocktake judge evidence/one.record "${trust[@]}" --country EC
+json 1 '.machines[0].reason.name == "image_no_answer"' stocktake judge one.challenge all
+json 0 "(.notes | add | test(\"$verdict.*unmodified hardware\")) and (.serials | length) == 2" dossier --form cac-h20 --from evidence "${trust[@]}"
+
+# An ordinary stocktake names the same two GPUs.
+printf 'gpu\nname NVIDIA H20\nuuid GPU-%s\nserial 165200700000%s\n' 1 1 2 2 >mock.gpus
+printf '%s\n' Serial 1652007000001 1652007000002 >serials.csv
+succeeds daymark "${new[@]}" --list serials.csv --out plain.challenge
+succeeds env "LD_LIBRARY_PATH=$2/../../fakes" "DAYMARK_FAKE_NVML=$work/mock.gpus" \
+  daymark stocktake answer plain.challenge --site Singapore --chassis good1 --tpm none --dir home --out plain.answer
+json 1 '.basis.reported == 2' stocktake judge plain.challenge plain.answer --record evidence/plain.record
+json 0 '.serials == ["1652007000001", "1652007000002"]' dossier --form cac-h20 --from evidence "${trust[@]}"
+json 0 '[.. | .target? // empty] | unique == ["1652007000001", "1652007000002"]' locate --record evidence/one.record --record evidence/plain.record --trust beacon.pub
+
+json 0 '(.machines | length) == 3 and .accelerators == 6' "${new[@]}" --image image.json --list fleet.csv --sample 3 --out some.challenge
+mkdir none
+json 1 '.summary | test("0 of 3 machines.* from 6 listed machines. If 50% or more")' stocktake judge some.challenge none
+
+refused image_required stocktake answer one.challenge
+cp one.collector-key some.collector-key
+refused image_collector_key stocktake collect some.challenge --out some
+jq 'del(.banks.SHA256["12"])' image.json >partial.json
+refused image_measurements "${new[@]}" --image partial.json --list one.csv --out bad.challenge
+printf '%s\n' 'GPU serial,Endorsement key' "1650000000001,${keys[good1]}" >gpus.csv
+refused image_needs_driver "${new[@]}" --image image.json --list gpus.csv --out bad.challenge
+finish
