@@ -39,7 +39,7 @@ def populate(root: Staging, kernel: Kernel, program: Path, driver_directory: Pat
     for name in ("dhcp-event", "network.sh", "read-settings", "settings.awk"):
         root.add(f"lib/daymark/{name}", GUEST_SCRIPTS / name)
     root.add("usr/bin/daymark", program)
-    for library in TPM_LIBRARIES:
+    for library in [*TPM_LIBRARIES, "libgcc_s.so.1"]:  # glibc loads the last one when a thread is cancelled.
         root.add_library(library)
     # mtools converts file names from code page 850.
     root.add_packaged("sbin/modprobe", "usr/bin/mtype", f"{LIBRARIES}/gconv/IBM850.so", f"{LIBRARIES}/gconv/gconv-modules.d/gconv-modules-extra.conf")
