@@ -35,7 +35,7 @@ if(NOT DAYMARK_SANITIZE) # a matter of the source alone, and long
   set_tests_properties(model PROPERTIES LABELS program SKIP_RETURN_CODE 77 TIMEOUT 900)
 endif()
 set_tests_properties(tidy tidy_bites format_versions PROPERTIES LABELS tidy TIMEOUT 900)
-foreach(folder IN ITEMS cluster console deployment explore firmware guides kubernetes place postgres probes program replicas witnesses)
+foreach(folder IN ITEMS audit_image cluster console deployment explore firmware guides kubernetes place postgres probes program replicas witnesses)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
     add_subdirectory(${folder})
   endif()
