@@ -19,6 +19,7 @@ jq -n --arg z "$zeros" '{banks: {SHA256: {"4": $z, "9": $z, "11": $z, "12": $z, 
 declare -A keys
 machine() { # NAME PCI_DEVICE_ID…
   local slot=0 id device
+  mkdir "$1"
   for id in "${@:2}"; do
     device=$1/bus/pci/devices/0000:0$((++slot)):00.0
     mkdir -p "$device"
@@ -39,6 +40,7 @@ boot() { # STATUS MACHINE
 }
 for name in good1 updated1 diverted1 unlisted1; do machine $name 2329 2329; done
 machine short1 2329
+machine empty1
 machine dummy1 2329 128b
 cat >fleet.csv <<EOF
 Server serial,GPU count,Model,Site,Endorsement key,PCR 2,Inspected
@@ -47,6 +49,7 @@ updated1,2,H20,Singapore,${keys[updated1]},${zeros//0/1},
 diverted1,2,H20,Quito,${keys[diverted1]},,
 short1,2,H20,Singapore,${keys[short1]},,
 dummy1,2,H20,Singapore,${keys[dummy1]},,
+empty1,2,H20,Singapore,${keys[empty1]},,
 silent1,2,H20,Singapore,${zeros//0/2},,
 EOF
 daymark keygen beacon >/dev/null
@@ -56,14 +59,14 @@ until_true grep -q 127.0.0.1: beacon.log
 new=(stocktake new --site 'Singapore=1.29,103.85,9000' --site 'Quito=-0.22,-78.51,300' --window 1h
   --beacon "beacon.pub=1.29,103.85,$(grep -om1 '127.0.0.1:[0-9]*' beacon.log)")
 
-json 0 '.population == 6' "${new[@]}" --image image.json --list fleet.csv --out all.challenge
+json 0 '.population == 7' "${new[@]}" --image image.json --list fleet.csv --out all.challenge
 same "the collector's key is secret" 600 "$(stat -c %a all.collector-key)"
 collect all
-for name in good1 updated1 diverted1 short1 dummy1; do boot 0 $name; done
+for name in good1 updated1 diverted1 short1 dummy1 empty1; do boot 0 $name; done
 boot 1 unlisted1
 truth='(.machines | map({(.name): [.status, .reason.name]}) | add) == {good1: ["confirmed", "image_confirmed"],
   updated1: ["differs", "image_firmware_differs"], diverted1: ["differs", "stocktake_outside"], short1: ["differs", "image_gpus_differ"],
-  dummy1: ["differs", "image_gpus_differ"], silent1: ["not_shown", "image_no_answer"]}'
+  dummy1: ["differs", "image_gpus_differ"], empty1: ["differs", "image_gpus_differ"], silent1: ["not_shown", "image_no_answer"]}'
 json 1 "$truth and .image_audit.unlisted[0].endorsement_key == \"${keys[unlisted1]}\"" stocktake judge all.challenge all --record all.record --page all.html
 json 1 "$truth" stocktake judge all.record --lang zh
 verdict='good1: This listed machine ran the approved image, was within [0-9]+ km of Singapore, and reported these 2 GPUs.*2026-05-04'
@@ -94,7 +97,7 @@ json 0 '[.. | .target? // empty] | unique == ["1652007000001", "1652007000002"]'
 
 json 0 '(.machines | length) == 3 and .accelerators == 6' "${new[@]}" --image image.json --list fleet.csv --sample 3 --out some.challenge
 mkdir none
-json 1 '.summary | test("0 of 3 machines.* from 6 listed machines. If 50% or more")' stocktake judge some.challenge none
+json 1 '.summary | test("0 of 3 machines.* from 7 listed machines. If 57.2% or more")' stocktake judge some.challenge none
 
 refused image_required stocktake answer one.challenge
 cp one.collector-key some.collector-key

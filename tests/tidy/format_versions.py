@@ -35,7 +35,7 @@ NUMBERS = {
     "Cluster quota log entry": (CONSTANT, "cluster/log_entry.cc"),
     "Usage proof": (CONSTANT, "usage/disclosure_format_internal.h"),
     "Egress record": (CONSTANT, "egress/record_form.cc"),
-    "Stocktake answer": (CONSTANT, "inventory/stocktake/answer.cc"),
+    "Stocktake statement": (CONSTANT, "inventory/stocktake/answer.cc"),
     "Unseal request": (LITERAL, "sealing/request.cc"),
     "Key grant": (LITERAL, "sealing/release.cc"),
 }

@@ -353,3 +353,12 @@ test("attestation: a cloud's answer in a stocktake and a dossier", { skip }, () 
   assert.match(result, /"cloud_answers"/);
   assert.equal(ask('stocktakeFileKind', ['result.json', Buffer.from(result)]), 'other');
 });
+
+test('stocktake: answers from the audit image', () => {
+  const audit = new Audit();
+  const recorded = (name: string) => readFileSync(source(`tests/vectors/audit-image/${name}`));
+  const answers = ['approved.answer', 'imitated-pcr11.answer', 'unlisted-tpm.answer'];
+  for (const name of answers) audit.write(name, recorded(name));
+  for (const kind of ['challenge', 'list']) audit.write(`s.${kind}`, recorded(`spring.${kind}`));
+  assert.match(audit.agree(['s.challenge', ...answers]), /ran the approved image, was within/);
+});

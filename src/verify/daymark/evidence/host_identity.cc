@@ -76,8 +76,7 @@ Result<ReportedDevice> read_device(const json& object) {
 
 Result<std::vector<ReportedDevice>> read_devices(const json& object) {
   const auto found = object.find("devices");
-  const bool good = found != object.end() && found->is_array() && !found->empty() &&
-                    found->size() <= host_devices_max;
+  const bool good = found != object.end() && found->is_array() && found->size() <= host_devices_max;
   if (!good) return bad_host();
   std::vector<ReportedDevice> out;
   out.reserve(found->size());
@@ -216,6 +215,12 @@ class HostJudge {
 }  // namespace
 
 Result<HostDescription> parse_host_description(ByteView content) {
+  DAYMARK_TRY(HostDescription out, parse_any_host_description(content));
+  if (out.devices.empty()) return bad_host();
+  return out;
+}
+
+Result<HostDescription> parse_any_host_description(ByteView content) {
   constexpr std::array<std::string_view, 6> names{"format", "host",    "driver",
                                                   "nonce",  "chassis", "devices"};
   if (content.size() > host_description_max) return bad_host();

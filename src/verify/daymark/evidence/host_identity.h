@@ -41,6 +41,8 @@ struct HostDescription {
 
 /// Errors: errc::host_form with the number of the device, errc::json_malformed. A UUID stands once.
 [[nodiscard]] Result<HostDescription> parse_host_description(ByteView content);
+/// The same, but it also accepts a host without devices.
+[[nodiscard]] Result<HostDescription> parse_any_host_description(ByteView content);
 
 /// The file that parse_host_description reads back; nothing in it is checked.
 [[nodiscard]] std::string print_host_description(const HostDescription& description);

@@ -132,7 +132,8 @@ Outcome<HostAnswer> build_answer(const AnswerRequest& request, const AnswerSteps
   statement.hall = request.hall;
   const Digest number = stocktake::number_for(request.digest, statement.key);
   Survey survey = steps.survey(number);
-  if (survey.accelerators.empty()) {
+  // From a measured boot, the absence of all GPUs is a finding.
+  if (survey.accelerators.empty() && !steps.attest_boot) {
     return refuse(errc::inspection_empty, request.host,
                   survey.left_out.empty() ? "" : describe(survey.left_out.front()));
   }

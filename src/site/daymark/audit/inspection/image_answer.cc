@@ -41,14 +41,11 @@ class ImageAnswerer {
                             [](ByteView) { return refuse(errc::inspection_unasked, ""); },
                             std::bind_front(&ImageAnswerer::measure, this),
                             std::bind_front(&ImageAnswerer::quote, this)};
-    const Outcome<HostAnswer> answer = build_answer(request_, steps, with_.random);
-    if (!answer && answer.error().error.code == errc::inspection_empty)
-      return refuse(errc::image_no_gpus, "");
-    DAYMARK_CHECK(answer);
-    if (std::ranges::all_of(answer->timings, [](const BeaconTiming& one) { return !one.outcome; }))
+    DAYMARK_TRY(const HostAnswer answer, build_answer(request_, steps, with_.random));
+    if (std::ranges::all_of(answer.timings, [](const BeaconTiming& one) { return !one.outcome; }))
       return refuse(errc::image_no_beacon, "");
     with_.progress("Delivering the answer.");
-    DAYMARK_TRY(const net::HttpResponse reply, with_.call("/answer", answer->file));
+    DAYMARK_TRY(const net::HttpResponse reply, with_.call("/answer", answer.file));
     if (reply.status != 200 && reply.status != rejected_answer_status)
       return collector_failure(reply);
     return Delivery{reply.status == 200, collector_text(reply)};
@@ -97,6 +94,8 @@ class ImageAnswerer {
       with_.progress(fmt::format("  {}  {}  {}", one.described.pci, one.described.product,
                                  one.described.serial));
     }
+    if (out.accelerators.empty())
+      with_.progress("  No NVIDIA, AMD Instinct or Ascend device was found.");
     for (const Failure& failure : out.left_out)
       with_.progress("  " + describe(failure));
     return out;

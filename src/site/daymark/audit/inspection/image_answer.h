@@ -39,7 +39,7 @@ struct Delivery {
 
 /// Answers the collector's challenge. It requests no quote but the one over its own findings. After
 /// an error, the caller may try again.
-/// Errors: errc::image_collector, errc::image_no_beacon, errc::image_no_gpus, and those of the TPM
+/// Errors: errc::image_collector, errc::image_no_beacon, and those of the TPM
 /// and the network.
 [[nodiscard]] Outcome<Delivery> answer_from_image(const ImageEnvironment& environment);
 

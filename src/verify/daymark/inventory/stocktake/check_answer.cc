@@ -71,7 +71,8 @@ class AnswerChecker {
   void run() {
     out_.host.hall = statement_.hall;
     const Result<HostDescription> described =
-        evidence::parse_host_description(statement_.description);
+        statement_.boot ? evidence::parse_any_host_description(statement_.description)
+                        : evidence::parse_host_description(statement_.description);
     if (!described) return refuse_all(described.error());
     take_claims(*described);
     const auto issued =

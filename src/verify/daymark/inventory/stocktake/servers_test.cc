@@ -69,7 +69,7 @@ class ServersInAStocktake : public ::testing::Test {
 
 TEST_F(ServersInAStocktake, AreMatchedByChassisSerial) {
   answer("n1", "s-1", {"A1", "A2"});
-  EXPECT_TRUE(to_text(take_.judge()).contains("server S2, 2 GPUs: No accepted answer identifies"));
+  EXPECT_TRUE(to_text(take_.judge()).contains("server S2, 2 GPUs: No accepted answer with"));
   answer("n2", "S2", {"B1", "B2"});
   EXPECT_TRUE(is_complete(take_.judge()));
   EXPECT_EQ(find(take_.judge(), "B1").chassis, "S2");

@@ -34,6 +34,7 @@ std::string machine_place(const MachineResult& machine, Language language) {
 }
 
 std::string machine_gpus(const MachineResult& machine, Language language) {
+  if (machine.gpus.empty()) return image_phrase::no_gpus.format(language);
   std::map<std::string, std::vector<std::string>> serials_by_model;
   for (const GpuResult& one : machine.gpus)
     serials_by_model[one.model].push_back(one.serial);
@@ -56,7 +57,7 @@ std::string machine_finding(const MachineResult& machine, Language language) {
     return image_phrase::other_image.format(language, reason,
                                             pcr_names(machine.boot->unapproved_pcrs()));
   }
-  if (machine.gpus.empty()) return image_phrase::not_confirmed.format(language, reason, "");
+  if (!machine.timing) return image_phrase::not_confirmed.format(language, reason, "");
   std::string ran = image_phrase::ran.format(language, machine_place(machine, language),
                                              machine_gpus(machine, language));
   if (machine.status == MachineStatus::confirmed) return ran;
