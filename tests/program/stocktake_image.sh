@@ -85,6 +85,16 @@ json 1 '.machines[0] | .status == "differs" and .reason.name == "image_zone"' st
 json 1 '.machines[0].reason.name == "image_no_answer"' stocktake judge one.challenge all
 json 0 "(.notes | add | test(\"$verdict.*unmodified hardware\")) and (.serials | length) == 2" dossier --form cac-h20 --from evidence "${trust[@]}"
 
+audit_good1() { # NAME STATUS SERVER_SERIAL PCR_2
+  printf '%s\n' 'Server serial,GPU count,EK,PCR 2' "$3,2,${keys[good1]},$4" >"$1.csv"
+  succeeds daymark "${new[@]}" --image image.json --list "$1.csv" --out "$1.challenge"
+  collect "$1"
+  boot 0 good1
+  json "$2" '.expected == 2' stocktake judge "$1.challenge" "$1" --record "history/$1.record"
+}
+mkdir history
+audit_good1 changed 1 good1 "${zeros//0/1}"
+
 # An ordinary stocktake names the same two GPUs.
 printf 'gpu\nname NVIDIA H20\nuuid GPU-%s\nserial 165200700000%s\n' 1 1 2 2 >mock.gpus
 printf '%s\n' Serial 1652007000001 1652007000002 >serials.csv
@@ -94,6 +104,14 @@ succeeds env "LD_LIBRARY_PATH=$2/../../fakes" "DAYMARK_FAKE_NVML=$work/mock.gpus
 json 1 '.basis.reported == 2' stocktake judge plain.challenge plain.answer --record evidence/plain.record
 json 0 '.serials == ["1652007000001", "1652007000002"]' dossier --form cac-h20 --from evidence "${trust[@]}"
 json 0 '[.. | .target? // empty] | unique == ["1652007000001", "1652007000002"]' locate --record evidence/one.record --record evidence/plain.record --trust beacon.pub
+
+# Neither an ordinary answer nor a boot whose firmware was not compared clears a change of firmware. A renamed server counts once.
+cp evidence/plain.record history
+audit_good1 uncompared 0 renamed1 ''
+json 1 '(.serials | length) == 2' dossier --form chip-security-act --from history --trust beacon.pub
+rm history/changed.record
+cp evidence/one.record history
+json 0 '(.serials | length) == 2' dossier --form chip-security-act --from history --trust beacon.pub
 
 json 0 '(.machines | length) == 3 and .accelerators == 6' "${new[@]}" --image image.json --list fleet.csv --sample 3 --out some.challenge
 mkdir none

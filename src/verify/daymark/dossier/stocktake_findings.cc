@@ -66,7 +66,9 @@ std::vector<Translated> notes_on(const StocktakeResult& judgement, const std::st
     auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
     if (judgement.image) {
       const auto machines = image_paragraphs(judgement, static_cast<Language>(language));
-      notes.emplace_back(trim(image_summary(judgement, static_cast<Language>(language))));
+      notes.push_back(fmt::format("{} ({}): {}", sanitise(file),
+                                  evidence::minute_in_words(start_of(judgement)),
+                                  trim(image_summary(judgement, static_cast<Language>(language)))));
       notes.insert(notes.end(), machines.begin(), machines.end());
     }
     const auto hosts = stocktake::compute_sentences(judgement, static_cast<Language>(language));
@@ -188,7 +190,8 @@ class DeviceFindings {
                  name, Basis::differs(source, one.time));
     }
     if (!one.proof) {
-      const Errc reason = one.is_from_bmc ? errc::stocktake_bmc_reported : errc::dossier_host_word;
+      Errc reason = one.is_from_bmc ? errc::stocktake_bmc_reported : errc::dossier_host_word;
+      if (one.reason.code == errc::image_reported) reason = errc::image_reported;
       return put(finding_of(Proof::genuine, Bearing::declares, reason, one.level), one, name,
                  Basis::reported(source, one.level, one.time));
     }

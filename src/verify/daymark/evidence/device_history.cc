@@ -7,6 +7,18 @@ namespace daymark::evidence {
 
 namespace {
 
+bool can_replace(const DeviceObservation& next, const DeviceObservation& old) {
+  const bool is_adverse_place = old.claim == DeviceClaim::place && old.basis.is_adverse();
+  const bool needs_key =
+      old.device != Digest{} && (is_adverse_place || old.claim == DeviceClaim::firmware);
+  if (next.claim != old.claim || (needs_key && next.device != old.device)) return false;
+  const unsigned needed = old.basis.is_adverse() ? old.checks_to_clear : 0;
+  if ((next.checks & needed) != needed) return false;
+  // Otherwise a host could clear a finding by answering slowly, or not at all.
+  const bool shows_nothing = next.basis.shown() == 0 && !next.basis.is_adverse();
+  return !shows_nothing || (!is_adverse_place && needed == 0);
+}
+
 /// Of two observations with the same time, the better one is taken, as for a repeated answer.
 void keep_newer(const DeviceObservation*& kept, const DeviceObservation& next) {
   if (kept == nullptr || next.time > kept->time ||
@@ -64,15 +76,10 @@ bool DeviceHistory::is_superseded(const std::string& serial, DeviceClaim claim,
                                   const std::string& file) const {
   const DeviceObservation* const own = find(serial, claim, file);
   if (own == nullptr) return false;
-  const bool is_adverse_place = claim == DeviceClaim::place && own->basis.is_adverse();
-  const bool needs_key =
-      own->device != Digest{} && (is_adverse_place || claim == DeviceClaim::firmware);
   const DeviceObservation* newest = own;
   const DeviceObservation* dated = nullptr;
   for (const DeviceObservation& one : by_serial_.at(serial)) {
-    if (one.claim != claim || (needs_key && one.device != own->device)) continue;
-    // Otherwise a host could clear its location by answering slowly, or not at all.
-    if (is_adverse_place && one.basis.shown() == 0 && !one.basis.is_adverse()) continue;
+    if (!can_replace(one, *own)) continue;
     keep_newer(newest, one);
     if (one.is_date_proved) keep_newer(dated, one);
   }

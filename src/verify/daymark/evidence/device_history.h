@@ -22,7 +22,9 @@ struct DeviceObservation {
   unsigned key_kind = 0;         ///< A GPU can have one key of each kind.
   bool reports_new_key = false;  ///< True if `basis` differs because the key has changed.
   /// For an identity, the site on the list. For a place, that site if the measurement confirmed it.
-  std::string site = {};  // NOLINT(readability-redundant-member-init)
+  std::string site = {};         // NOLINT(readability-redundant-member-init)
+  unsigned checks = 0;           ///< One bit for each optional check that was made.
+  unsigned checks_to_clear = 0;  ///< If `basis` is adverse, those that a later one must have made.
 };
 
 class DeviceHistory {
@@ -34,7 +36,8 @@ class DeviceHistory {
 
   /// True if another file decides this claim. The newest observation does, unless its date is only
   /// reported and the newest one with a proved date is worse. Only the same key can clear
-  /// a place that speaks against a device, or replace its firmware.
+  /// a place that speaks against a device, or replace its firmware. An adverse observation also
+  /// stays until its `checks_to_clear` are repeated.
   [[nodiscard]] bool is_superseded(const std::string& serial, DeviceClaim claim,
                                    const std::string& file) const;
 

@@ -177,7 +177,7 @@ TEST_F(AuditImage, RefusesAKeyOutsideTheListedTpm) {
   forged.commitment = evidence::activation_commitment(forged.answer);
   forged.answered = now;
   EXPECT_EQ(send("/activation", print_tpm_activation(forged)).status, 400U);
-  crypto::SecretSigner impostor({{1}});
+  crypto::SecretSigner impostor(crypto::SecretKey{{1}});
   evidence.activation = sign_tpm_activation(forged, impostor).value();
   EXPECT_EQ(fault_of(genuine, evidence), errc::image_key_unbound);
 }

@@ -8,6 +8,7 @@
 #include "daymark/inventory/stocktake/answer_timing.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/machines.h"
 
 namespace daymark::stocktake {
 
@@ -65,6 +66,28 @@ class AnswerLocator {
   locate::Locator locator_;
   std::map<const AnswerTiming*, std::shared_ptr<const locate::Location>> by_answer_;
 };
+
+/// Bits 0 to 3 stand for the firmware's PCRs, and bit 4 for the audit image.
+struct BootChecks {
+  unsigned made = 0;
+  unsigned to_clear = 0;
+};
+
+/// What the audit image found must not be cleared by an answer that root can forge, or by one whose
+/// firmware was not compared.
+std::map<const AnswerTiming*, BootChecks> boot_checks_by_answer(const StocktakeResult& result) {
+  std::map<const AnswerTiming*, BootChecks> out;
+  if (!result.image) return out;
+  for (const MachineResult& machine : result.image->machines) {
+    BootChecks checks{0b11111, 0b10000};
+    for (const unsigned pcr : machine.unrecorded_pcrs)
+      checks.made &= ~(1U << pcr);
+    for (const unsigned pcr : machine.changed_pcrs)
+      checks.to_clear |= 1U << pcr;
+    if (machine.timing) out[machine.timing.get()] = checks;
+  }
+  return out;
+}
 
 UnixMillis first_opening(const StocktakeResult& result) {
   return std::ranges::min_element(result.challenges, {}, &ChallengeSummary::from)->from;
@@ -182,11 +205,16 @@ UnixMillis start_of(const StocktakeResult& result) {
 }
 
 std::vector<std::string> gpu_names_of(const StocktakeResult& result) {
-  std::vector<std::string> out;
-  std::map<std::string_view, std::size_t> lacking;
-  for (const GpuResult& one : result.accelerators) {
-    out.push_back(one.serial.empty() ? one.uuid : one.serial);
-    if (out.back().empty()) out.back() = fmt::format("{}#{}", one.chassis, ++lacking[one.chassis]);
+  std::vector<std::string> out(result.accelerators.size());
+  std::map<std::string_view, std::size_t> numbered;
+  // Missing GPUs get the last numbers, so the others keep theirs when the list is corrected.
+  for (const bool is_missing : {false, true}) {
+    for (std::size_t i = 0; i < out.size(); ++i) {
+      const GpuResult& one = result.accelerators[i];
+      if ((one.standing == GpuStatus::missing) != is_missing) continue;
+      out[i] = one.serial.empty() ? one.uuid : one.serial;
+      if (out[i].empty()) out[i] = fmt::format("{}#{}", one.chassis, ++numbered[one.chassis]);
+    }
   }
   return out;
 }
@@ -197,15 +225,18 @@ void add_to_history(const StocktakeResult& result, const std::string& file,
   const UnixMillis start = start_of(result);
   const bool checks_sites = std::ranges::all_of(result.challenges, &ChallengeSummary::checks_place);
   const std::vector<std::string> names = gpu_names_of(result);
+  auto boot_checks = boot_checks_by_answer(result);
   for (std::size_t i = 0; i < names.size(); ++i) {
     const GpuResult& one = result.accelerators[i];
     const Basis basis = basis_of(one);
     const UnixMillis time = basis.time().value == 0 ? start : basis.time();
     const std::string site = normal_site(one.listed_hall);
+    const BootChecks checks = boot_checks[one.timing.get()];
     if (one.location) {
       const locate::Observation& seen = one.location->observation;
       history.add(names[i], {place, file, zone_basis_of(one), seen.as_of, seen.is_trusted,
-                             one.device, 0, false, checks_sites && basis.shown() > 0 ? site : ""});
+                             one.device, 0, false, checks_sites && basis.shown() > 0 ? site : "",
+                             checks.made, checks.to_clear});
     }
     if (one.is_extra) continue;
     // An earlier location no longer holds for a GPU that is absent, or whose host avoided the
@@ -214,9 +245,10 @@ void add_to_history(const StocktakeResult& result, const std::string& file,
       history.add(names[i], {place, file, Basis::not_shown(), time, one.is_date_proved});
     const bool lacks_serial = one.is_from_cloud && one.serial == serial_from_key(one.device);
     const Digest key = one.standing == GpuStatus::twice || lacks_serial ? Digest{} : one.device;
-    history.add(names[i], {identity, file, basis, time, one.is_date_proved, key,
-                           static_cast<unsigned>(one.signer),
-                           one.reason.code == errc::stocktake_replaced, site});
+    history.add(
+        names[i],
+        {identity, file, basis, time, one.is_date_proved, key, static_cast<unsigned>(one.signer),
+         one.reason.code == errc::stocktake_replaced, site, checks.made, checks.to_clear});
     if (one.firmware.finding == evidence::Finding::not_judged) continue;
     history.add(names[i],
                 {firmware, file, firmware_basis_of(one), one.time, one.is_date_proved, one.device});

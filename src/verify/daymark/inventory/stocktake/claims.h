@@ -46,7 +46,7 @@ void apply_reader_choices(const ReaderChoices& reader, StocktakeResult& result);
 /// When the first window opened, or the proved time of the last answer if that is earlier.
 [[nodiscard]] UnixMillis start_of(const StocktakeResult& result);
 
-/// Names each entry by its serial, or else its UUID. GPUs that are missing from a listed server
+/// Names each entry by its serial, or else its UUID. GPUs that are only counted in a listed server
 /// have neither, so they are numbered.
 [[nodiscard]] std::vector<std::string> gpu_names_of(const StocktakeResult& result);
 

@@ -18,7 +18,8 @@ class ServerContents {
   void add(const StocktakeResult& result);
 
   /// Gives unnamed GPUs, in `uuid`, the names of those that were last seen in their server, or that
-  /// were first seen there later. Call it after adding all results, including this one. Returns how
+  /// were first seen there later. If the server now has fewer, nothing shows which remain, so none
+  /// of them counts as shown. Call it after adding all results, including this one. Returns how
   /// many it named.
   std::size_t name_gpus(StocktakeResult& result) const;
 
@@ -29,6 +30,11 @@ class ServerContents {
   [[nodiscard]] bool was_in(const std::string& gpu, const std::string& server,
                             UnixMillis time) const;
 
+  [[nodiscard]] std::map<std::string, std::vector<GpuResult*>> unnamed_by_server(
+      StocktakeResult& result) const;
+
+  /// The first name under which each endorsement key was listed as a server.
+  std::map<Digest, std::pair<UnixMillis, std::string>> first_names_;
   std::set<ServerNames> servers_;
   std::map<std::string, std::map<UnixMillis, const ServerNames*>> sightings_;
   std::map<std::string, std::set<std::string>> gpus_by_server_;

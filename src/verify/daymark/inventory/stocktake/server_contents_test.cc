@@ -21,6 +21,16 @@ StocktakeResult sightings_at(std::int64_t time,
   return out;
 }
 
+TEST(ServerContents, DoNotGuessWhichGpuHasLeft) {
+  ServerContents contents;
+  contents.add(sightings_at(10, {{"A", "S"}, {"B", "S"}}));
+  StocktakeResult result = sightings_at(20, {{"", "S"}, {"", "S"}});
+  result.accelerators[0].standing = GpuStatus::missing;
+  EXPECT_EQ(gpu_names_of(result), (std::vector<std::string>{"S#2", "S#1"}));
+  EXPECT_EQ(contents.name_gpus(result), 2U);
+  EXPECT_EQ(count_of(result, GpuStatus::missing), 2U);
+}
+
 TEST(ServerContents, NameOnlyTheGpusThatWereStillInTheServer) {
   ServerContents contents;
   contents.add(sightings_at(20, {{"A", "T"}, {"B", ""}}));

@@ -95,6 +95,11 @@ std::pair<MachineStatus, Errc> machine_status_of(const MachineResult& machine, b
   if (!machine.changed_pcrs.empty()) return {differs, errc::image_firmware_differs};
   if (machine.reason != Errc{}) return {not_shown, machine.reason};
   if (!machine.timing) return {not_shown, errc::stocktake_untimed};
+  const auto is_at_other_site = [](const GpuResult& one) {
+    return one.reason.code == errc::stocktake_other_hall;
+  };
+  if (std::ranges::any_of(machine.gpus, is_at_other_site))
+    return {differs, errc::stocktake_other_hall};
   if (!has_listed_gpus(machine)) return {differs, errc::image_gpus_differ};
   if (!has_zone || (machine.location && machine.location->holds()))
     return {confirmed, errc::image_confirmed};

@@ -61,6 +61,11 @@ std::string machine_finding(const MachineResult& machine, Language language) {
   std::string ran = image_phrase::ran.format(language, machine_place(machine, language),
                                              machine_gpus(machine, language));
   if (machine.status == MachineStatus::confirmed) return ran;
+  if (machine.reason == errc::image_zone && machine.location)
+    ran += image_phrase::measured.format(language, machine.location->sentence);
+  if (machine.reason == errc::stocktake_other_hall)
+    ran += image_phrase::sites.format(language, machine.listed.site, machine.host.hall);
+
   return image_phrase::not_confirmed.format(language, reason, ran);
 }
 
