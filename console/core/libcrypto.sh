@@ -10,9 +10,10 @@ cd "$folder"
 
 # Tables keep every algorithm alive. GPUs and TPMs sign with ECDSA or RSA, so the rows of other keys, and of what encrypts, generates,
 # derives or writes keys, are removed. No algorithm is changed. algorithms.cc notices a certificate that needs a removed one.
-# Generation stays for EC, because the TDX verifier sets up its curve with EVP_PKEY_paramgen.
-sed -i -E '/case OSSL_OP_(CIPHER|MAC|KDF|RAND|KEYEXCH|ASYM_CIPHER|KEM|ENCODER|STORE):/,+1d; /ossl_prov_cache_exported_algorithms\(/d' \
-  providers/defltprov.c providers/baseprov.c
+# Generation stays for EC, because the TDX verifier sets up its curve with EVP_PKEY_paramgen. AES-128-CFB stays, because
+# verifying a TPM's credential activation computes the credential again.
+sed -i -E '/case OSSL_OP_(MAC|KDF|RAND|KEYEXCH|ASYM_CIPHER|KEM|ENCODER|STORE):/,+1d' providers/defltprov.c providers/baseprov.c
+perl -0pi -e 's/\bALGC?\(PROV_NAMES_(?!AES_128_CFB,)[^)]*\),//g' providers/defltprov.c
 perl -0pi -e 's/\{ PROV_NAMES_(?!EC,|ECDSA,|RSA,|RSA_PSS,|SHA1,|SHA2_)\w+,[^}]*\},//g' providers/defltprov.c
 perl -0pi -e 's/\{ OSSL_FUNC_(KEYMGMT_GEN\w*|PROVIDER_GET_CAPABILITIES),[^}]*\},//g' providers/defltprov.c \
   providers/implementations/keymgmt/rsa_kmgmt.c
