@@ -19,6 +19,9 @@ const ask = newCore();
 const errorOf = (json: string) => (JSON.parse(json) as { error?: { name: string } }).error?.name;
 
 class Audit extends AuditFolder {
+  /** Answers are verified as of this time once it has passed. */
+  windowEnd = Infinity;
+
   file = (name: string): NamedFile => [name, this.read(name)];
 
   /** The module creates s.challenge and s.list. */
@@ -74,7 +77,7 @@ class Audit extends AuditFolder {
         `--country ${included.join()} --not-country ${excluded.join()} --max-age ${maxAge}`,
       );
     }
-    if (!isRecord) flags.push(`--as-of ${new Date(now).toISOString()}`);
+    if (!isRecord) flags.push(`--as-of ${new Date(Math.min(now, this.windowEnd)).toISOString()}`);
     const judged = () => this.judge([...names].reverse(), all, now, countries);
     const json = this.run(
       `stocktake judge ${[...names].sort().join(' ')} ${flags.join(' ')} --record p.record --page p.html --auditor <i> --tolerance 40`,
@@ -360,5 +363,6 @@ test('stocktake: answers from the audit image', () => {
   const answers = ['approved.answer', 'imitated-pcr11.answer', 'unlisted-tpm.answer'];
   for (const name of answers) audit.write(name, recorded(name));
   for (const kind of ['challenge', 'list']) audit.write(`s.${kind}`, recorded(`spring.${kind}`));
+  audit.windowEnd = Number((decode(audit.read('s.challenge')) as Item[])[4]);
   assert.match(audit.agree(['s.challenge', ...answers]), /ran the approved image, was within/);
 });
