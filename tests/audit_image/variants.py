@@ -23,7 +23,8 @@ def imitating_initrd(uki: bytes, directory: Path) -> bytes:
         (directory / f"extend-{position}").write_bytes(command)
     (directory / "imitate").write_text(IMITATE)
     (directory / "imitate").chmod(0o755)
-    return initrd.padded(measurements.sections(uki)[".initrd"]) + initrd.archive(directory)
+    approved = measurements.sections(uki)[".initrd"]
+    return approved + bytes(-len(approved) % 4) + initrd.archive(directory)
 
 
 def without_signature(module: bytes) -> bytes:

@@ -1,32 +1,25 @@
 """Builds the initrd, which finds the medium and verifies the root file system."""
 import gzip
 import os
+import tempfile
 from pathlib import Path
 
 from .modules import Kernel
 from .staging import Staging
-from .tools import FILE_TIME, GUEST_SCRIPTS
+from .tools import FILE_TIME, GUEST_SCRIPTS, run
 
 MODULES = "sd_mod sr_mod usb_storage uas xhci_pci xhci_pci_renesas ehci_pci uhci_hcd ohci_pci loop dm_verity squashfs".split()
 
 
-def padded(data: bytes) -> bytes:
-    return data + bytes(-len(data) % 4)
-
-
-def cpio_entry(inode: int, name: str, mode: int, content: bytes) -> bytes:
-    terminated = name.encode() + b"\0"
-    fields = inode, mode, 0, 0, 1, FILE_TIME, len(content), 0, 0, 0, 0, len(terminated), 0
-    return padded(b"070701" + b"".join(b"%08x" % field for field in fields) + terminated) + padded(content)
-
-
 def archive(directory: Path) -> bytes:
-    """A compressed cpio archive in the format "newc", in which root owns every file."""
-    entries = []
-    for inode, path in enumerate(sorted(directory.rglob("*")), 1):
-        content = os.fsencode(path.readlink()) if path.is_symlink() else b"" if path.is_dir() else path.read_bytes()
-        entries.append(cpio_entry(inode, str(path.relative_to(directory)), path.lstat().st_mode, content))
-    return gzip.compress(b"".join([*entries, cpio_entry(0, "TRAILER!!!", 0, b"")]), compresslevel=6, mtime=0)
+    """Resets the times of the files, and returns them as a compressed cpio archive in which root owns them."""
+    paths = sorted(directory.rglob("*"))
+    for path in paths:
+        os.utime(path, (FILE_TIME, FILE_TIME), follow_symlinks=False)
+    with tempfile.NamedTemporaryFile() as out:
+        run("cpio", "--create", "--format=newc", "--reproducible", "--owner=+0:+0", "--null", "--directory", directory,
+            "--force-local", "--file", out.name, stdin="".join(f"{path.relative_to(directory)}\0" for path in paths))
+        return gzip.compress(out.read(), compresslevel=6, mtime=0)
 
 
 def build(staging: Staging, kernel: Kernel) -> bytes:
