@@ -39,7 +39,7 @@ new_challenge() { # NAME MEASUREMENTS BEACON_PORT : for the list NAME.csv
 }
 
 guide() {
-  AUDIT_IMAGE_WORK=$work AUDIT_IMAGE_PACKAGES=$cache/packages DAYMARK_GUIDE_SECONDS=700 \
+  AUDIT_IMAGE_WORK=$work AUDIT_IMAGE_RECORD=${DAYMARK_RECORD:-0} AUDIT_IMAGE_PACKAGES=$cache/packages DAYMARK_GUIDE_SECONDS=700 \
     python3 -B "$source/tests/guides/run.py" "$source/docs/guides/audit-image.md" --program-directory "$programs" --verbose | tee "$cache/guide.log" || exit
   check "two builds are identical" cmp audit.iso "$cache/first.iso"
   check "their descriptions are identical" cmp audit.json "$cache/first.json"
