@@ -1,5 +1,6 @@
 // daymark stocktake new.
 #include <algorithm>
+#include <cstdio>
 #include <filesystem>
 #include <functional>
 
@@ -173,6 +174,17 @@ Outcome<stocktake::InventoryList> read_machine_file(const std::string& path,
   return stocktake::parse_machine_list(content, path, options);
 }
 
+/// Nobody can answer the challenge without the key, so a failure removes the challenge and list.
+Outcome<void> write_collector_key(const crypto::SecretKey& key, const std::string& challenge_path) {
+  Outcome<void> written =
+      write_text(collector_key_path(challenge_path), to_hex(key.seed) + "\n", FileMode::secret);
+  if (!written) {
+    for (const std::string& path : {challenge_path, stocktake::list_path_for(challenge_path)})
+      static_cast<void>(std::remove(path.c_str()));
+  }
+  return written;
+}
+
 Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& session) {
   const std::string list = stocktake::list_path_for(options.out);
   const bool has_image = !options.image.measurements.empty();
@@ -196,10 +208,7 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
               stocktake::create_stocktake(std::move(challenge), std::move(inventory), random,
                                           session.clock()->now()));
   DAYMARK_CHECK(stocktake::write_stocktake(created, options.out, options.replace));
-  if (has_image) {
-    DAYMARK_CHECK(write_text(collector_key_path(options.out), to_hex(collector.seed) + "\n",
-                             FileMode::secret));
-  }
+  if (has_image) DAYMARK_CHECK(write_collector_key(collector, options.out));
   const InventoryReport report = report_inventory(options.file, created.inventory.summary,
                                                   created.inventory.mappings, session);
   nlohmann::ordered_json document = json_of_stocktake(options, created, list);
