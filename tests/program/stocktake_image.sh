@@ -19,7 +19,7 @@ jq -n --arg z "$zeros" '{banks: {SHA256: {"4": $z, "9": $z, "11": $z, "12": $z, 
 declare -A keys
 machine() { # NAME PCI_DEVICE_ID…
   local slot=0 id device
-  mkdir "$1"
+  mkdir -p "$1"
   for id in "${@:2}"; do
     device=$1/bus/pci/devices/0000:0$((++slot)):00.0
     mkdir -p "$device"
@@ -71,8 +71,13 @@ json 1 "$truth and .image_audit.unlisted[0].endorsement_key == \"${keys[unlisted
 json 1 "$truth" stocktake judge all.record --lang zh
 verdict='good1: This listed machine ran the approved image, was within [0-9]+ km of Singapore, and reported these 2 GPUs.*2026-05-04'
 check "the working paper has the verdict" grep -Eq "$verdict" all.html
+check "it asks for no serial that the image could not read" grep -q 'count the GPUs in this server' all.html
+json 1 '.summary | test("For 1 of those confirmed.*root could still")' stocktake judge all.record
 
 head -2 fleet.csv >one.csv
+mkdir one.collector-key
+refused file_not_written "${new[@]}" --image image.json --list one.csv --out one.challenge
+rmdir one.collector-key
 json 0 '.accelerators == 2' "${new[@]}" --image image.json --list one.csv --out one.challenge
 collect one
 boot 0 good1
@@ -112,6 +117,45 @@ json 1 '(.serials | length) == 2' dossier --form chip-security-act --from histor
 rm history/changed.record
 cp evidence/one.record history
 json 0 '(.serials | length) == 2' dossier --form chip-security-act --from history --trust beacon.pub
+
+# Records are compared with each other without --before. A change differs until a list accepts it.
+change_firmware() { # sends TPM2_PCR_Extend for PCR 2
+  python3 -c 'import socket, sys
+tpm = socket.socket(socket.AF_UNIX)
+tpm.connect("good1/tpm")
+tpm.sendall(bytes.fromhex("8002 00000041 00000182 00000002 00000009 40000009 0000 00 0000 00000001 000b") + bytes(32))
+sys.exit(any(tpm.recv(64)[6:10]))'
+}
+dossier_after() { # NAME PCR_2 STATUS CHANGED_RECORDS
+  audit_good1 "$1" 0 good1 "$2"
+  json "$3" "[.notes[] | select(test(\"differs from that in an earlier record\"))] | length == $4" \
+    dossier --form chip-security-act --from history --trust beacon.pub
+}
+succeeds change_firmware
+dossier_after spring '' 0 0
+succeeds change_firmware
+dossier_after summer '' 1 1
+json 0 'tostring | test("firmware of its machine differs")' locate --record history/summer.record --record history/spring.record --trust beacon.pub
+dossier_after autumn '' 1 2
+dossier_after inspected "$(daymark stocktake attest --tpm "swtpm:path=$work/good1/tpm" --json | jq -r '.firmware_pcrs[2]')" 0 2
+dossier_after winter '' 0 2
+
+# This TPM's certificate names a hardware maker. The machine has a driver, and one of its two GPUs signs.
+mkdir ca signing1
+printf '%s\n' "statedir = $work/ca" "signingkey = $work/ca/key" "issuercert = $work/ca/issuer" "certserial = $work/ca/serial" >ca.conf
+printf '%s\n' '#!/bin/sh' 'exec swtpm_localca "$@" --tpm-manufacturer id:49465800 --tpm-model SLB9670' >certify && chmod +x certify
+printf '%s\n' "create_certs_tool = $work/certify" "create_certs_tool_config = $work/ca.conf" >setup.conf
+succeeds swtpm_setup --tpm2 --tpmstate "$work/signing1" --create-ek-cert --pcr-banks sha256 --config setup.conf
+machine signing1 2329 2329
+sed -i "1i confidential on" mock.gpus && echo "maker $work/maker" >>mock.gpus
+printf '%s\n' Serial,EK 165200700000{1,2},"${keys[signing1]}" >signing.csv
+jq '.has_driver = true' image.json >driver.json
+succeeds daymark "${new[@]}" --image driver.json --list signing.csv --out signing.challenge
+collect signing
+LD_LIBRARY_PATH=$2/../../fakes DAYMARK_FAKE_NVML=$work/mock.gpus boot 0 signing1
+judge=(stocktake judge signing.challenge signing --simulation-root maker.root.pem)
+json 0 '.machines[0].level == "L1" and .basis.proved == 1' "${judge[@]}"
+json 0 '[.accelerators[].level] | sort == ["L2", "L3"]' "${judge[@]}" --trust "$(sha256sum signing.challenge | cut -c1-64)"
 
 json 0 '(.machines | length) == 3 and .accelerators == 6' "${new[@]}" --image image.json --list fleet.csv --sample 3 --out some.challenge
 mkdir none

@@ -13,6 +13,7 @@
 #include "daymark/evidence/device_history.h"
 #include "daymark/evidence/verify.h"
 #include "daymark/inventory/stocktake/claims.h"
+#include "daymark/inventory/stocktake/image/firmware_history.h"
 #include "daymark/inventory/stocktake/server_contents.h"
 
 namespace daymark::dossier::internal {
@@ -51,9 +52,10 @@ struct Context {
   evidence::DeviceHistory history;
   stocktake::ReaderChoices reader;
   std::set<Digest> challenges = {};  ///< Those of all stocktakes.
-  /// Stocktakes with answers of clouds or with unnamed GPUs wait here until all serials are known.
+  /// Stocktakes that take serials or firmware values from the others wait here until all are read.
   std::vector<std::pair<stocktake::StocktakeResult, Exhibit*>> postponed_stocktakes = {};
   stocktake::ServerContents servers = {};
+  stocktake::FirmwareHistory machine_firmware = {};
 
   [[nodiscard]] const SupportingFiles& all(FileKind kind) const;
 

@@ -119,6 +119,8 @@ class Examination {
       cloud.verify(stocktakes);
     }
     std::move(stocktakes).finish(out_);
+    cloud.name_gpus();
+    add_postponed_stocktakes(context_);
     cloud.finish();
   }
 

@@ -143,7 +143,7 @@ void CloudExaminer::verify(Stocktakes& stocktakes) {
   }
 }
 
-void CloudExaminer::finish() {
+void CloudExaminer::name_gpus() {
   // The hosts in one postponed stocktake can name the GPUs of a cloud in another.
   std::optional<evidence::DeviceHistory> keys;
   for (const auto& [result, exhibit] : context_.postponed_stocktakes)
@@ -151,12 +151,12 @@ void CloudExaminer::finish() {
   for (auto& [result, exhibit] : context_.postponed_stocktakes) {
     for (stocktake::GpuResult& gpu : result.accelerators)
       replace_key_by_serial(gpu, *keys, context_.equipment);
-    const std::size_t named = context_.servers.name_gpus(result);
-    add_stocktake(result, context_, *exhibit);
-    if (named > 0)
-      exhibit->notes.push_back(phrase::named_by_server.format_all(sanitise(exhibit->name), named));
-    add_cloud_notes(result.cloud_answers, *exhibit);
   }
+}
+
+void CloudExaminer::finish() {
+  for (const auto& [result, exhibit] : context_.postponed_stocktakes)
+    add_cloud_notes(result.cloud_answers, *exhibit);
   for (const auto& answer : outside_stocktakes_) {
     Exhibit& exhibit = *exhibits_.at(answer->files.front());
     add_cloud_notes({&answer, 1}, exhibit);

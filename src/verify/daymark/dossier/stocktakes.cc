@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"
@@ -120,7 +121,8 @@ void add_or_postpone(const StocktakeResult& result, Context& context, Exhibit& o
   for (const stocktake::ChallengeSummary& one : result.challenges)
     context.challenges.insert(one.digest);
   context.servers.add(result);
-  if (result.cloud_answers.empty() &&
+  context.machine_firmware.add(result);
+  if (!result.image && result.cloud_answers.empty() &&
       std::ranges::none_of(result.accelerators, stocktake::is_unnamed))
     return add_stocktake(result, context, out);
   context.postponed_stocktakes.emplace_back(result, &out);
@@ -203,6 +205,18 @@ void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
   for (auto& [digest, stocktake] : by_challenge_) {
     const auto found = std::ranges::find(exhibits, stocktake.challenge, &Exhibit::name);
     if (found != exhibits.end()) finish_one(stocktake, *found);
+  }
+}
+
+void add_postponed_stocktakes(Context& context) {
+  for (auto& [result, exhibit] : context.postponed_stocktakes) {
+    const std::size_t changed = context.machine_firmware.compare(result);
+    const std::size_t named = context.servers.name_gpus(result);
+    add_stocktake(result, context, *exhibit);
+    const std::string file = sanitise(exhibit->name);
+    if (changed > 0)
+      exhibit->notes.push_back(phrase::firmware_between_records.format_all(file, changed));
+    if (named > 0) exhibit->notes.push_back(phrase::named_by_server.format_all(file, named));
   }
 }
 

@@ -59,7 +59,10 @@ class CloudExaminer {
   /// Verifies each answer, and passes it to the stocktake whose challenge it answers.
   void verify(Stocktakes& stocktakes);
 
-  /// Adds the findings. All other stocktakes must be in the history by now.
+  /// Replaces keys by serials in the postponed stocktakes. All others must be in the history.
+  void name_gpus();
+
+  /// Adds the findings. All stocktakes must be in the history by now.
   void finish();
 
  private:
@@ -70,6 +73,9 @@ class CloudExaminer {
   std::map<std::string, Exhibit*> exhibits_;
   std::vector<std::shared_ptr<const stocktake::CloudAnswer>> outside_stocktakes_;
 };
+
+/// Completes each of Context::postponed_stocktakes from the others, and adds its findings.
+void add_postponed_stocktakes(Context& context);
 
 void examine_stocktake_record(const evidence::NamedContent& file, Context& context, Exhibit& out);
 

@@ -5,6 +5,9 @@
 #include <utility>
 
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
+#include "daymark/inventory/stocktake/image/firmware_history.h"
+#include "daymark/inventory/stocktake/image/phrases_internal.h"
 #include "daymark/inventory/stocktake/input_files.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/server_contents.h"
@@ -21,6 +24,13 @@ struct Sighting {
   std::shared_ptr<const locate::Location> location;
   bool is_from_bmc = false;
 };
+
+std::shared_ptr<const locate::Location> location_with_firmware(const GpuResult& one) {
+  if (!one.location || one.reason.code != errc::image_firmware_differs) return one.location;
+  auto out = std::make_shared<locate::Location>(*one.location);
+  out->sentence = image_phrase::place_with_other_firmware.format_all(out->sentence);
+  return out;
+}
 
 /// A measurement from before a declared move contradicts nobody.
 void mark_declared_move(const std::string& name, const evidence::DeviceHistory& history,
@@ -80,23 +90,26 @@ void note_superseded(std::span<const Sighting> all, locate::Location& current) {
       evidence::minute_in_words(earlier->location->observation.as_of));
 }
 
-/// Results with unnamed GPUs come last, because the others may name them.
+/// Results that depend on the others come last.
 Outcome<void> for_each_record(const std::vector<std::string>& files, CompareFilesOptions options,
                               UnixMillis now, const auto& take) {
   ServerContents servers;
+  FirmwareHistory firmware;
   std::vector<std::pair<const std::string*, StocktakeResult>> postponed;
   for (const std::string& file : files) {
     if (!is_stocktake_record(file)) return refuse(errc::stocktake_record, file);
     options.files = {file};
     DAYMARK_TRY(StocktakeResult result, compare_files(options, now));
     servers.add(result);
-    if (std::ranges::any_of(result.accelerators, is_unnamed)) {
+    firmware.add(result);
+    if (result.image || std::ranges::any_of(result.accelerators, is_unnamed)) {
       postponed.emplace_back(&file, std::move(result));
     } else {
       take(file, result);
     }
   }
   for (auto& [file, result] : postponed) {
+    firmware.compare(result);
     servers.name_gpus(result);
     take(*file, result);
   }
@@ -124,7 +137,7 @@ Outcome<RecordLocations> locate_in_records(CompareFilesOptions options, UnixMill
     const std::vector<std::string> names = gpu_names_of(result);
     for (std::size_t i = 0; i < names.size(); ++i) {
       const GpuResult& one = result.accelerators[i];
-      sightings[names[i]].push_back({&file, one.location, one.is_from_bmc});
+      sightings[names[i]].push_back({&file, location_with_firmware(one), one.is_from_bmc});
     }
   };
   DAYMARK_CHECK(for_each_record(files, options, now, take));

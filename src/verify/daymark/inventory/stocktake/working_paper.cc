@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/inventory/stocktake/image/phrases_internal.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
@@ -81,10 +82,11 @@ std::string sample_html(const StocktakeResult& judgement, const SamplePlan& plan
   std::string rows;
   for (const GpuResult* const one : sample.drawn) {
     const std::string chassis = one->chassis.empty() ? "" : " (" + one->chassis + ")";
+    const std::string_view name = one->serial.empty() ? one->uuid : one->serial;
     rows +=
         fmt::format("<tr><td>{}</td><td>{}</td><td>{}</td><td>☐</td><td class=\"m\"></td></tr>\n",
-                    escape(one->serial.empty() ? one->uuid : one->serial), escape(one->model),
-                    escape(place_words(one->hall, one->host) + chassis));
+                    escape(name.empty() ? image_phrase::count_in_server.in(language) : name),
+                    escape(one->model), escape(place_words(one->hall, one->host) + chassis));
   }
   const std::string text =
       sample.drawn.size() == sample.population

@@ -24,6 +24,15 @@ std::string pcr_names(const std::vector<unsigned>& numbers) {
   return fmt::format("PCR {}", fmt::join(numbers, ", "));
 }
 
+/// An earlier answer is no substitute for these, because root may have changed the firmware by
+/// then.
+std::vector<unsigned> unlisted_pcrs(const MachineResult& machine) {
+  std::vector<unsigned> out;
+  for (unsigned pcr = 0; pcr < machine.listed.firmware.size(); ++pcr)
+    if (machine.listed.firmware.at(pcr) == Digest{}) out.push_back(pcr);
+  return out;
+}
+
 std::string machine_place(const MachineResult& machine, Language language) {
   if (machine.location && machine.location->circle) {
     const locate::NamedCircle& circle = *machine.location->circle;
@@ -105,8 +114,9 @@ std::string machine_verdict(const MachineResult& machine, Language language) {
     const Errc certificate = machine.host.tpm_certificate;
     add(machine.host.time.has_value(), image_phrase::time,
         evidence::minute_in_words(machine.host.time.value_or(UnixMillis())));
-    add(!machine.unrecorded_pcrs.empty(), image_phrase::firmware_unrecorded,
-        pcr_names(machine.unrecorded_pcrs));
+    const std::vector<unsigned> unlisted = unlisted_pcrs(machine);
+    add(!unlisted.empty() && machine.changed_pcrs.empty(), image_phrase::firmware_unlisted,
+        pcr_names(unlisted));
     add(machine.has_other_firmware, image_phrase::other_firmware, "");
     add(certificate != errc::stocktake_ek_trusted && certificate != errc::stocktake_ek_unchecked,
         image_phrase::doubtful_tpm, sentence(certificate, language));
@@ -123,6 +133,10 @@ std::string image_summary(const StocktakeResult& result, Language language) {
       machines.size());
   for (const MachineSample& sample : result.image->samples)
     if (sample.drawn < sample.population) out += sample_sentence(sample, language);
+  const auto forgeable = std::ranges::count_if(machines, [](const MachineResult& one) {
+    return one.status == MachineStatus::confirmed && !unlisted_pcrs(one).empty();
+  });
+  if (forgeable > 0) out += image_phrase::summary_unlisted.format(language, forgeable);
   return out;
 }
 
