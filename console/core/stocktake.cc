@@ -121,7 +121,7 @@ struct GivenStocktake {
     if (role == "list") options.lists.push_back(file.name);
     if (role == "answer") answers.insert(file.name);
     if (role == "before") options.before = file.name;
-    if (role == "beacon") options.trust.push_back(file.name);
+    if (role == "beacon" || role == "fingerprint") options.trust.push_back(file.name);
     if (role == "tpm-key") options.tpm_keys.push_back(file.name);
     if (role == "tpm-authorities") options.tpm_authorities = file.name;
     if (role == "ascend-root") options.ascend_root = file.name;

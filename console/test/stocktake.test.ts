@@ -227,3 +227,19 @@ test('offline: a GPU that matches no row is counted apart, as in the working pap
       new RegExp(`^${count} .*and ${extras} more`),
     );
   }));
+
+test('offline: an auditor can trust the challenge of an image audit', () =>
+  withBrowser(async (open) => {
+    const page = await open(address, { offline: true });
+    const names = ['spring.challenge', 'spring.list', 'approved.answer'];
+    await page
+      .getByLabel('Stocktake files')
+      .setInputFiles(names.map((name) => source(`tests/vectors/audit-image/${name}`)));
+    const warning = page.getByText('could forge these answers');
+    const [fingerprint] = /[0-9a-f]{64}/.exec(await warning.innerText()) ?? assert.fail();
+    await page.getByLabel('Fingerprints').fill(fingerprint);
+    await page.getByLabel('Fingerprints').blur();
+    await sees(page, 'challenge that you trust proves the date');
+    assert.equal(await warning.count(), 0);
+    assert.match(await page.locator('.audit-counts').innerText(), /^8 reported by the audit image/);
+  }));

@@ -73,10 +73,10 @@ export interface StocktakeQuestions {
   stocktakeFileKind: [[file: NamedFile], FileKind | 'other'];
   /**
    * File names must be unique. `json` is what `--json` prints, and `strengths` follows its GPUs. The
-   * record is left in out/record.
+   * record is left in out/record. The name of an empty `fingerprint` is that of a trusted challenge.
    */
   judgeStocktake: [
-    [files: [Role, NamedFile][], now: number, ...Countries],
+    [files: [Role | 'fingerprint', NamedFile][], now: number, ...Countries],
     { json: string; strengths: Strength[] } | { missingAlgorithm: string },
   ];
   /** The last judgement as HTML. The numbers are in hundredths of a percent. */

@@ -193,7 +193,7 @@ export function nextStep(files: GivenFile[]): string | undefined {
   return missing && say(`audit.needs.${missing}`);
 }
 
-export const anywhere = { country: '', 'not-country': '', 'max-age': '90' };
+export const anywhere = { country: '', 'not-country': '', 'max-age': '90', trust: '' };
 
 export async function judge(
   files: GivenFile[],
@@ -210,11 +210,15 @@ export async function judge(
     .flatMap<[Role, NamedFile]>(({ role, name, content }) =>
       role === 'unused' || role === 'report' ? [] : [[role, [name, content]]],
     );
+  const trusted = (place.trust.match(/[^\s,，]+/g) ?? []).map<['fingerprint', NamedFile]>((id) => [
+    'fingerprint',
+    [id, new Uint8Array()],
+  ]);
   await putShippedData(verifier);
   const answer = await verifier
     .ask(
       'judgeStocktake',
-      given,
+      [...given, ...trusted],
       Date.now(),
       countryList(place.country),
       countryList(place['not-country']),

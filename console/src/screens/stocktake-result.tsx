@@ -19,8 +19,9 @@ function basisOf({ checked, rehearsal, as_of }: Judgement, index: number): Basis
   return strength === 'not_shown' ? undefined : { by: 'host', asOf: 0 };
 }
 
-function standingLabel(standing: Row['standing'], isSimulation: boolean): string {
-  return say(isSimulation && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
+function standingLabel(standing: Row['standing'], of: Judgement): string {
+  if (of.image_audit && standing === 'unsigned') return say('audit.byImage');
+  return say(of.rehearsal && standing === 'present' ? 'audit.simulated' : `found.${standing}`);
 }
 
 function columnsOf(
@@ -60,14 +61,14 @@ function columnsOf(
   ];
 }
 
-function Gpus({ rows, isSimulation }: { rows: Row[]; isSimulation: boolean }) {
+function Gpus({ rows, of }: { rows: Row[]; of: Judgement }) {
   const { outlooks } = useSnapshot();
   const ids = useMemo(
     () => new Map(outlooks.map(({ serial, chip }) => [normalSerial(serial), chip.id])),
     [outlooks],
   );
   const chipOf = ({ serial }: Row) => ids.get(normalSerial(serial)) ?? '';
-  const label = (standing: Row['standing']) => standingLabel(standing, isSimulation);
+  const label = (standing: Row['standing']) => standingLabel(standing, of);
   const columns = columnsOf(
     label,
     rows.some(({ region }) => region),
@@ -123,7 +124,7 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
             return (
               found.length > 0 && (
                 <span key={standing}>
-                  <b>{numberText(found.length - extras)}</b> {standingLabel(standing, of.rehearsal)}
+                  <b>{numberText(found.length - extras)}</b> {standingLabel(standing, of)}
                   {extras > 0 && ` ${say('audit.extras', extras)}`}
                 </span>
               )
@@ -141,7 +142,7 @@ export function StocktakeResult({ of, children }: { of: Judgement; children: Com
         {[...marks].map(([by, basis]) => basis && <BasisLine key={by} {...basis} />)}
       </Headline>
       {children}
-      <Gpus rows={rows} isSimulation={of.rehearsal} />
+      <Gpus rows={rows} of={of} />
       <Card title={say('audit.limits')}>
         <ul class="quiet">
           {of.limits.map((limit) => (

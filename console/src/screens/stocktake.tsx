@@ -160,6 +160,14 @@ export function StocktakeScreen() {
             </p>
           )}
           <Progress of={opening.busy ? opening : judging} />
+          {(result?.image_audit ?? place.trust) && (
+            <Field label={say('audit.trust')}>
+              <input
+                defaultValue={place.trust}
+                onChange={(event) => setPlace({ ...place, trust: event.currentTarget.value })}
+              />
+            </Field>
+          )}
           <PlaceFields place={place} onPlace={setPlace} add={add} />
           <OptionalFiles isOpen={judging.error?.name === 'stocktake_rehearsal'} add={add} />
         </Card>

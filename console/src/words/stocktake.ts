@@ -193,6 +193,7 @@ export const stocktake = {
   'audit.record': ['Record', '盘点记录', '盤點紀錄'],
   'audit.report': ['Unverified result', '未经核实的结果', '未經核實的結果'],
   'audit.unused': ['Not used', '未使用', '未使用'],
+  'audit.byImage': ['reported by the audit image', '由审计镜像报告', '由審計映像報告'],
   'audit.countries': ['Check the countries', '核实所在国家或地区', '核實所在國家或地區'],
   'audit.countriesHint': [
     'Enter two-letter country codes, or groups from the export rules such as D:5. The challenge must have beacons, and only those whose keys you add here can confirm a country.',
