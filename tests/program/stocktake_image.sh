@@ -140,22 +140,39 @@ dossier_after autumn '' 1 2
 dossier_after inspected "$(daymark stocktake attest --tpm "swtpm:path=$work/good1/tpm" --json | jq -r '.firmware_pcrs[2]')" 0 2
 dossier_after winter '' 0 2
 
-# This TPM's certificate names a hardware maker. The machine has a driver, and one of its two GPUs signs.
+# This TPM's certificate names a hardware maker. The machine has a driver.
 mkdir ca signing1
 printf '%s\n' "statedir = $work/ca" "signingkey = $work/ca/key" "issuercert = $work/ca/issuer" "certserial = $work/ca/serial" >ca.conf
 printf '%s\n' '#!/bin/sh' 'exec swtpm_localca "$@" --tpm-manufacturer id:49465800 --tpm-model SLB9670' >certify && chmod +x certify
 printf '%s\n' "create_certs_tool = $work/certify" "create_certs_tool_config = $work/ca.conf" >setup.conf
 succeeds swtpm_setup --tpm2 --tpmstate "$work/signing1" --create-ek-cert --pcr-banks sha256 --config setup.conf
 machine signing1 2329 2329
-sed -i "1i confidential on" mock.gpus && echo "maker $work/maker" >>mock.gpus
-printf '%s\n' Serial,EK 165200700000{1,2},"${keys[signing1]}" >signing.csv
 jq '.has_driver = true' image.json >driver.json
-succeeds daymark "${new[@]}" --image driver.json --list signing.csv --out signing.challenge
-collect signing
-LD_LIBRARY_PATH=$2/../../fakes DAYMARK_FAKE_NVML=$work/mock.gpus boot 0 signing1
-judge=(stocktake judge signing.challenge signing --simulation-root maker.root.pem)
-json 0 '.machines[0].level == "L1" and .basis.proved == 1' "${judge[@]}"
-json 0 '[.accelerators[].level] | sort == ["L2", "L3"]' "${judge[@]}" --trust "$(sha256sum signing.challenge | cut -c1-64)"
+mocks=$2/../../fakes
+audit_signing1() { # NAME ROW…
+  printf '%s\n' Serial,EK "${@:2}" >"$1.csv"
+  succeeds daymark "${new[@]}" --image driver.json --list "$1.csv" --out "$1.challenge"
+  collect "$1"
+  LD_LIBRARY_PATH=$mocks DAYMARK_FAKE_NVML=$work/mock.gpus boot 0 signing1
+}
+audit_signing1 misplaced "1652007000001,${keys[signing1]}" 165200700000{2,3},"${keys[good1]}"
+mkdir misplaced-evidence
+json 1 '.accelerators[] | select(.serial == "1652007000002") | .reason.name == "image_other_machine"' \
+  stocktake judge misplaced.challenge misplaced --record misplaced-evidence/a.record
+json 1 'tostring | test("appears in no accepted answer")' dossier --form chip-security-act --from misplaced-evidence --trust beacon.pub
+
+# An updated list explains why the GPUs have left their earlier host.
+audit_signing1 listed 165200700000{1,2},"${keys[signing1]}"
+json 0 '.basis.level == "L1"' stocktake judge listed.challenge listed --before evidence/plain.record
+json 0 '.basis.level == "L2"' stocktake judge listed.challenge listed --trust "$(sha256sum listed.challenge | cut -c1-64)"
+sed -i -e '1i confidential on' -e "/^serial/a maker $work/maker" mock.gpus
+audit_signing1 signed 165200700000{1,2},"${keys[signing1]}"
+json 0 '.basis.proved == 2' stocktake judge signed.challenge signed --simulation-root maker.root.pem
+
+echo "1652007000001,${keys[good1]}" >>signed.csv
+refused image_list_serial "${new[@]}" --image driver.json --list signed.csv --out bad.challenge
+printf '%s\n' 'GPU serial,Server serial,Model,EK' {1652007000001,},SRV-0001,H20,"${keys[good1]}" >blank.csv
+json 0 '.input | tostring | test("SRV-0001. have a row without a GPU serial")' "${new[@]}" --image driver.json --list blank.csv --out blank.challenge
 
 json 0 '(.machines | length) == 3 and .accelerators == 6' "${new[@]}" --image image.json --list fleet.csv --sample 3 --out some.challenge
 mkdir none

@@ -37,7 +37,9 @@ void add_country_options(CLI::App& command, LocateOptions& options) {
           "Check that the location is outside all these countries or groups (CN is mainland China)")
       ->delimiter(',')
       ->allow_extra_args(false);
-  command.add_option("--max-age", options.max_age, "Maximum age of a measurement that counts")
+  command
+      .add_option("--max-age", options.max_age,
+                  "Maximum age of a measurement that can confirm a country or zone")
       ->capture_default_str();
 }
 

@@ -29,7 +29,7 @@ std::string sources_html(const Form& form) {
 std::string trust_html(const Trust& trust) {
   std::string out;
   for (const Digest& charter : trust.charters)
-    out += fmt::format("<code>charter {}</code><br>", to_hex(charter));
+    out += fmt::format("<code>charter or challenge {}</code><br>", to_hex(charter));
   for (const ChipId& chip : trust.chips)
     out += fmt::format("<code>chip {}</code><br>", to_hex(chip.view()));
   for (const TrustedKey& key : trust.keys) {

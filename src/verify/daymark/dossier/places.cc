@@ -33,9 +33,11 @@ void add_place_findings(const stocktake::StocktakeResult& result, Exhibit& out) 
     const stocktake::GpuResult& gpu = result.accelerators[i];
     const bool is_collected =
         gpu.is_from_bmc && gpu.timing && gpu.standing != stocktake::GpuStatus::refused;
-    if (!gpu.location && !is_collected) continue;
-    const MeasuredPlace place = is_collected ? MeasuredPlace{errc::dossier_collector, {}}
-                                             : measured_place_of(*gpu.location);
+    const bool missed_audit = result.image && gpu.standing == stocktake::GpuStatus::missing;
+    if (!gpu.location && !is_collected && !missed_audit) continue;
+    const MeasuredPlace place =
+        gpu.location ? measured_place_of(*gpu.location)
+                     : MeasuredPlace{is_collected ? errc::dossier_collector : gpu.reason.code, {}};
     Finding& finding =
         findings
             .try_emplace({place.reason, place.sentence},

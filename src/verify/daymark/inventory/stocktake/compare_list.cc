@@ -9,6 +9,7 @@
 #include "daymark/inventory/stocktake/compare_list_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/errors.h"
+#include "daymark/inventory/stocktake/image/format.h"
 #include "daymark/inventory/stocktake/models.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/server_rows.h"
@@ -124,6 +125,11 @@ class StatusClassifier {
       say(GpuStatus::moved, errc::stocktake_relabelled, *earlier);
       return true;
     }
+    const ListedMachine* const machine = shown_.answer->machine;
+    if (machine != nullptr && std::ranges::count(machine->rows, rows_.front().serial) == 0) {
+      say(GpuStatus::moved, errc::image_other_machine, rows_.front().note);
+      return true;
+    }
     const GpuResult* const before = with_.history.by_serial(claim_.serial);
     if (before != nullptr && is_changed_since(*before)) return true;
     const auto fits = [&](const ExpectedAccelerator& row) {
@@ -149,7 +155,10 @@ class StatusClassifier {
     const bool is_listed_here = std::ranges::any_of(rows_, [&](const ExpectedAccelerator& row) {
       return !row.hall.empty() && is_same_site(row.hall, host_.hall);
     });
-    if (is_listed_here && !before.hall.empty() && !is_same_site(before.hall, host_.hall)) {
+    const bool is_listed_in_machine =
+        shown_.answer->machine != nullptr && rows_.front().serial == claim_.serial;
+    if (is_listed_in_machine ||
+        (is_listed_here && !before.hall.empty() && !is_same_site(before.hall, host_.hall))) {
       out_.moved_from = old_place;
       return false;
     }

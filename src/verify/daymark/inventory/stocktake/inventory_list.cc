@@ -13,6 +13,7 @@
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
 #include "daymark/inventory/stocktake/image/machine_list.h"
+#include "daymark/inventory/stocktake/image/phrases_internal.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/server_rows.h"
 
@@ -231,6 +232,18 @@ Outcome<InventoryList> parse_machine_list(std::string_view content, const std::s
   DAYMARK_TRY(InventoryList out,
               ExpectedGpuCollector(subject, &machines).read(content, std::move(options)));
   out.machines = std::make_shared<const MachineList>(std::move(machines).finish());
+  const auto is_partly_named = [](const ListedMachine& one) {
+    const auto is_gpu = [](const std::string& row) { return chassis_of(row).empty(); };
+    return std::ranges::any_of(one.rows, is_gpu) && !std::ranges::all_of(one.rows, is_gpu);
+  };
+  const std::vector<ListedMachine>& all = out.machines->drawn;
+  if (const auto first = std::ranges::find_if(all, is_partly_named); first != all.end()) {
+    out.summary.add_note({"gpus_without_serial",
+                          image_phrase::partly_named.format_all(
+                              std::ranges::count_if(all, is_partly_named), first->name),
+                          true});
+  }
+
   return out;
 }
 

@@ -45,8 +45,12 @@ class ResultText {
   [[nodiscard]] std::string attention() const {
     TextTable table({{Align::right, 7}}, {.indent = 2});
     for (const GpuStatus status : attention_order) {
-      const std::size_t count = count_of(result_, status);
-      if (count == 0 || status == GpuStatus::present) continue;
+      const auto needs_attention = [&](const GpuResult& one) {
+        return one.standing == status && one.reason.code != errc::image_reported;
+      };
+      if (status == GpuStatus::present ||
+          std::ranges::none_of(result_.accelerators, needs_attention))
+        continue;
       const std::size_t total = total_of(result_, status);
       table.add_row({std::to_string(total), title_of(result_, status, language_) +
                                                 extra_words(result_, status, language_)});

@@ -102,7 +102,8 @@ Outcome<void> MachineReader::add(const census::Entry& entry, const census::Entry
     key = known;
   }
   if (key == Digest{}) return wrong(errc::image_list_key, name.empty() ? endorsement_column : name);
-  DAYMARK_CHECK(merge(key_by_row_[row.serial], key, endorsement_column));
+  if (key_by_row_.try_emplace(row.serial, key).first->second != key)
+    return wrong(errc::image_list_serial, chassis_of(row.serial).empty() ? row.serial : name);
   ListedMachine& machine = machines_[key];
   machine.endorsement_key = key;
   DAYMARK_CHECK(merge(machine.name, name, endorsement_column));
