@@ -235,7 +235,7 @@ test('offline: an auditor can trust the challenge of an image audit', () =>
     await page
       .getByLabel('Stocktake files')
       .setInputFiles(names.map((name) => source(`tests/vectors/audit-image/${name}`)));
-    const warning = page.getByText('could forge these answers');
+    const warning = page.getByText('could forge these answers').locator('visible=true');
     const [fingerprint] = /[0-9a-f]{64}/.exec(await warning.innerText()) ?? assert.fail();
     await page.getByLabel('Fingerprints').fill(fingerprint);
     await page.getByLabel('Fingerprints').blur();

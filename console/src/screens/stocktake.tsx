@@ -131,6 +131,17 @@ function PlaceFields({ place, onPlace, add }: PlaceProps) {
   );
 }
 
+function TrustField({ place, onPlace }: Omit<PlaceProps, 'add'>) {
+  return (
+    <Field label={say('audit.trust')}>
+      <input
+        defaultValue={place.trust}
+        onChange={(event) => onPlace({ ...place, trust: event.currentTarget.value })}
+      />
+    </Field>
+  );
+}
+
 export function StocktakeScreen() {
   const [files, setFiles] = useKept<GivenFile[]>(kept.files, []);
   const [paper, setPaper] = useKept(kept.paper, blankPaper);
@@ -160,14 +171,7 @@ export function StocktakeScreen() {
             </p>
           )}
           <Progress of={opening.busy ? opening : judging} />
-          {(result?.image_audit ?? place.trust) && (
-            <Field label={say('audit.trust')}>
-              <input
-                defaultValue={place.trust}
-                onChange={(event) => setPlace({ ...place, trust: event.currentTarget.value })}
-              />
-            </Field>
-          )}
+          {(result?.image_audit ?? place.trust) && <TrustField place={place} onPlace={setPlace} />}
           <PlaceFields place={place} onPlace={setPlace} add={add} />
           <OptionalFiles isOpen={judging.error?.name === 'stocktake_rehearsal'} add={add} />
         </Card>
