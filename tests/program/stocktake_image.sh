@@ -4,6 +4,7 @@
 set -uo pipefail
 cd "$1" || exit
 PATH=$2:$PATH
+mocks=$2/../../fakes
 . tests/program/checks.sh
 if ! command -v swtpm >/dev/null; then
   finish "swtpm is not installed"
@@ -103,10 +104,13 @@ audit_good1 changed 1 good1 "${zeros//0/1}"
 # An ordinary stocktake names the same two GPUs.
 printf 'gpu\nname NVIDIA H20\nuuid GPU-%s\nserial 165200700000%s\n' 1 1 2 2 >mock.gpus
 printf '%s\n' Serial 1652007000001 1652007000002 >serials.csv
-succeeds daymark "${new[@]}" --list serials.csv --out plain.challenge
-succeeds env "LD_LIBRARY_PATH=$2/../../fakes" "DAYMARK_FAKE_NVML=$work/mock.gpus" \
-  daymark stocktake answer plain.challenge --site Singapore --chassis good1 --tpm none --dir home --out plain.answer
-json 1 '.basis.reported == 2' stocktake judge plain.challenge plain.answer --record evidence/plain.record
+ordinary_stocktake() { # NAME DIRECTORY
+  succeeds daymark "${new[@]}" --list serials.csv --out "$1.challenge"
+  succeeds env "LD_LIBRARY_PATH=$mocks" "DAYMARK_FAKE_NVML=$work/mock.gpus" \
+    daymark stocktake answer "$1.challenge" --site Singapore --chassis good1 --tpm none --dir home --out "$1.answer"
+  json 1 '.basis.reported == 2' stocktake judge "$1.challenge" "$1.answer" --record "$2/$1.record"
+}
+ordinary_stocktake plain evidence
 json 0 '.serials == ["1652007000001", "1652007000002"]' dossier --form cac-h20 --from evidence "${trust[@]}"
 json 0 '[.. | .target? // empty] | unique == ["1652007000001", "1652007000002"]' locate --record evidence/one.record --record evidence/plain.record --trust beacon.pub
 
@@ -117,6 +121,24 @@ json 1 '(.serials | length) == 2' dossier --form chip-security-act --from histor
 rm history/changed.record
 cp evidence/one.record history
 json 0 '(.serials | length) == 2' dossier --form chip-security-act --from history --trust beacon.pub
+
+# A GPU that the image misses differs, until the image finds it again.
+mkdir shortage
+shortage=(dossier --form chip-security-act --from shortage --trust beacon.pub)
+mv good1/bus/pci/devices/0000:02:00.0 .
+audit_good1 removed 1 good1 ''
+mv history/removed.record shortage
+json 1 '(.differences | length) == 1' "${shortage[@]}"
+ordinary_stocktake forged shortage
+json 1 '(.differences | length) == 1' "${shortage[@]}"
+for serial in 165200700000{1,2}; do
+  printf '%s\n' Serial "$serial" >either.csv
+  json 1 '(.differences | length) == 1' "${shortage[@]}" --serials either.csv
+done
+mv 0000:02:00.0 good1/bus/pci/devices
+audit_good1 returned 0 good1 ''
+mv history/returned.record shortage
+json 0 '.differences == []' "${shortage[@]}"
 
 # Records are compared with each other without --before. A change differs until a list accepts it.
 change_firmware() { # sends TPM2_PCR_Extend for PCR 2
@@ -148,7 +170,6 @@ printf '%s\n' "create_certs_tool = $work/certify" "create_certs_tool_config = $w
 succeeds swtpm_setup --tpm2 --tpmstate "$work/signing1" --create-ek-cert --pcr-banks sha256 --config setup.conf
 machine signing1 2329 2329
 jq '.has_driver = true' image.json >driver.json
-mocks=$2/../../fakes
 audit_signing1() { # NAME ROW…
   printf '%s\n' Serial,EK "${@:2}" >"$1.csv"
   succeeds daymark "${new[@]}" --image driver.json --list "$1.csv" --out "$1.challenge"

@@ -8,6 +8,7 @@
 #include "daymark/inventory/stocktake/answer_timing.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/image/machines.h"
 
 namespace daymark::stocktake {
@@ -73,13 +74,16 @@ struct BootChecks {
   unsigned to_clear = 0;
 };
 
+constexpr unsigned firmware_checks = 0b01111;
+constexpr unsigned image_check = 0b10000;
+
 /// What the audit image found must not be cleared by an answer that root can forge, or by one whose
 /// firmware was not compared.
 std::map<const AnswerTiming*, BootChecks> boot_checks_by_answer(const StocktakeResult& result) {
   std::map<const AnswerTiming*, BootChecks> out;
   if (!result.image) return out;
   for (const MachineResult& machine : result.image->machines) {
-    BootChecks checks{0b11111, 0b10000};
+    BootChecks checks{firmware_checks | image_check, image_check};
     for (const unsigned pcr : machine.unrecorded_pcrs)
       checks.made &= ~(1U << pcr);
     for (const unsigned pcr : machine.changed_pcrs)
@@ -141,8 +145,9 @@ Basis basis_of(const GpuResult& one) {
     case GpuStatus::elsewhere:
     case GpuStatus::refused: break;
   }
-  const bool is_different =
-      one.reason.code == errc::stocktake_stated_model || one.reason.code == errc::stocktake_outside;
+  const bool is_different = one.reason.code == errc::stocktake_stated_model ||
+                            one.reason.code == errc::stocktake_outside ||
+                            one.reason.code == errc::image_gpu_absent;
   return is_different ? differs : Basis::not_shown();
 }
 
@@ -231,7 +236,9 @@ void add_to_history(const StocktakeResult& result, const std::string& file,
     const Basis basis = basis_of(one);
     const UnixMillis time = basis.time().value == 0 ? start : basis.time();
     const std::string site = normal_site(one.listed_hall);
-    const BootChecks checks = boot_checks[one.timing.get()];
+    const BootChecks checks = !one.timing && one.reason.code == errc::image_gpu_absent
+                                  ? BootChecks{image_check, image_check}
+                                  : boot_checks[one.timing.get()];
     if (one.location) {
       const locate::Observation& seen = one.location->observation;
       history.add(names[i], {place, file, zone_basis_of(one), seen.as_of, seen.is_trusted,

@@ -270,6 +270,7 @@ StocktakeResult InventoryComparison::finish() && {
   internal::compare_with_list(std::move(state.checked_answers), with, state.out);
   if (state.reader != nullptr) apply_reader_choices(*state.reader, state.out);
   if (image) {
+    internal::mark_absent_gpus(*image, state.out);
     internal::conclude_machines(state.out, *image);
     state.out.image = std::make_shared<const ImageAudit>(*std::move(image));
   }

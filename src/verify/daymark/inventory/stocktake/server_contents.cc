@@ -23,13 +23,14 @@ std::map<std::string, Digest> keys_of_servers(const StocktakeResult& result) {
   return out;
 }
 
-/// Whatever speaks against the server stays.
-void mark_unidentified(GpuResult& one) {
+/// Whatever speaks against the server stays. If the image missed a listed GPU there, it could be
+/// this one.
+void mark_unidentified(GpuResult& one, bool is_one_absent) {
   if (!zone_basis_of(one).is_adverse() && one.reason.code != errc::stocktake_outside)
     one.location.reset();
   if (basis_of(one).shown() == 0) return;
   one.standing = GpuStatus::missing;
-  one.reason.code = errc::image_gpus_differ;
+  one.reason.code = is_one_absent ? errc::image_gpu_absent : errc::image_gpus_differ;
 }
 
 }  // namespace
@@ -92,9 +93,10 @@ std::size_t ServerContents::name_gpus(StocktakeResult& result) const {
     for (const std::string& gpu : gpus_by_server_.at(server))
       if (was_in(gpu, server, time) && taken.insert(gpu).second) known.emplace_back(gpu);
     const std::size_t found = gpus.size() - std::ranges::stable_partition(gpus, is_found).size();
+    const bool is_one_absent = gpus.back()->reason.code == errc::image_gpu_absent;
     for (std::size_t i = 0; i < std::min(gpus.size(), known.size()); ++i, ++count) {
       gpus[i]->uuid = known[i];
-      if (found < known.size()) mark_unidentified(*gpus[i]);
+      if (found < known.size()) mark_unidentified(*gpus[i], is_one_absent);
     }
   }
   return count;

@@ -80,11 +80,15 @@ MachineResult choose_boot_answer(const ListedMachine& listed,
   return out;
 }
 
+std::string row_of(const GpuResult& one) {
+  return one.chassis.empty() ? one.serial : server_row(one.chassis);
+}
+
 bool has_listed_gpus(const MachineResult& machine) {
   std::vector<std::string> rows;
   rows.reserve(machine.gpus.size());
   for (const GpuResult& one : machine.gpus)
-    rows.push_back(one.chassis.empty() ? one.serial : server_row(one.chassis));
+    rows.push_back(row_of(one));
   std::ranges::sort(rows);
   return rows == machine.listed.rows && std::ranges::all_of(machine.gpus, satisfies_image_audit);
 }
@@ -130,6 +134,23 @@ std::optional<ImageAudit> choose_machine_answers(std::span<const IssuedChallenge
   }
   if (out.samples.empty()) return std::nullopt;
   return out;
+}
+
+void mark_absent_gpus(const ImageAudit& audit, StocktakeResult& result) {
+  std::map<std::string_view, UnixMillis> searched;
+  for (const MachineResult& machine : audit.machines) {
+    if (!machine.timing || !machine.host.time) continue;
+    for (const std::string& row : machine.listed.rows)
+      searched[row] = std::max(searched[row], *machine.host.time);
+  }
+  for (GpuResult& one : result.accelerators) {
+    if (one.standing != GpuStatus::missing || one.reason.code == errc::stocktake_listed_twice)
+      continue;
+    const auto found = searched.find(row_of(one));
+    if (found == searched.end()) continue;
+    one.reason.code = errc::image_gpu_absent;
+    one.time = found->second;
+  }
 }
 
 void conclude_machines(const StocktakeResult& result, ImageAudit& audit) {

@@ -55,6 +55,10 @@ struct IssuedChallenge;
     std::span<const IssuedChallenge> challenges, const StocktakeResult* before,
     std::vector<CheckedAnswer>& answers);
 
+/// Turns a missing GPU into a difference if its machine answered, because the image then states
+/// that it is not there. The GPUs of a silent machine remain "not shown".
+void mark_absent_gpus(const ImageAudit& audit, StocktakeResult& result);
+
 /// Sets each machine's status once its GPUs have been compared with the list.
 void conclude_machines(const StocktakeResult& result, ImageAudit& audit);
 
