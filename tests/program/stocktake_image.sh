@@ -140,6 +140,13 @@ audit_good1 returned 0 good1 ''
 mv history/returned.record shortage
 json 0 '.differences == []' "${shortage[@]}"
 
+# A machine's verdict says if it does not count at the dossier's date.
+verdicts='[.notes[] | select(startswith("good1:"))]'
+json 0 "$verdicts"' | map([test("Not confirmed"), test("no longer counts")]) == [[true, true], [false, false]]' "${shortage[@]}"
+json 0 "$verdicts"' | map(test("maximum age")) == [true, true]' "${shortage[@]}" --as-of "$(date -u -d '+100 days' +%FT%TZ)"
+json 0 "$verdicts"' == [] and (tostring | test("did not find") | not) and (.notes | add | test("removed.record: .*dated later"))' \
+  "${shortage[@]}" --as-of "$(date -u -d yesterday +%FT%TZ)"
+
 # Records are compared with each other without --before. A change differs until a list accepts it.
 change_firmware() { # sends TPM2_PCR_Extend for PCR 2
   python3 -c 'import socket, sys

@@ -1,8 +1,8 @@
 daymark_library(dossier
   SOURCES answers.cc bundle_facts.cc context.cc dossier.cc dossier_print.cc evidence_directory.cc examination.cc examine_bundle.cc
     examine_charter.cc examine_cloud.cc examine_egress.cc examine_host_audit.cc examine_model.cc examine_reports.cc examine_signed.cc examine_usage.cc exhibit.cc
-    fields.cc firmware_findings.cc form.cc history.cc inputs.cc manifest.cc page.cc page_annexes.cc page_cover.cc page_lines.cc page_states.cc places.cc
-    prompts.cc proof.cc recognise.cc reply.cc request.cc statements.cc stocktake_findings.cc stocktakes.cc subject.cc summary.cc
+    fields.cc firmware_findings.cc form.cc history.cc inputs.cc machine_notes.cc manifest.cc page.cc page_annexes.cc page_cover.cc page_lines.cc
+    page_states.cc places.cc prompts.cc proof.cc recognise.cc reply.cc request.cc statements.cc stocktake_findings.cc stocktakes.cc subject.cc summary.cc
     todo_page.cc verdicts.cc verify_page.cc
   TESTS ../evidence/cvm/platform_testing.cc cloud_test.cc
     dossier_test.cc form_test.cc history_test.cc inputs_test.cc page_test.cc reply_test.cc request_test.cc subject_test.cc use_test.cc

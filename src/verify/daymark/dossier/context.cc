@@ -58,6 +58,17 @@ void add_line(report::Translated& text, const report::Translated& line) {
     text.at(i) += (text.at(i).empty() ? "" : "\n") + line.at(i);
 }
 
+void add_notes(Exhibit& out,
+               const std::function<std::vector<std::string>(Language)>& paragraphs_in) {
+  const std::size_t first = out.notes.size();
+  for (std::size_t language = 0; language < std::tuple_size_v<report::Translated>; ++language) {
+    const auto notes = paragraphs_in(static_cast<Language>(language));
+    out.notes.resize(first + notes.size());
+    for (std::size_t i = 0; i < notes.size(); ++i)
+      out.notes[first + i].at(language) = notes[i];
+  }
+}
+
 std::string WordCount::text() const {
   std::string out;
   std::size_t said = 0;

@@ -1,6 +1,7 @@
 // The context that is shared by the examinations of all files.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <set>
 #include <string>
@@ -54,6 +55,7 @@ struct Context {
   std::set<Digest> challenges = {};  ///< Those of all stocktakes.
   /// Stocktakes that take serials or firmware values from the others wait here until all are read.
   std::vector<std::pair<stocktake::StocktakeResult, Exhibit*>> postponed_stocktakes = {};
+  std::vector<Exhibit*> later_stocktakes = {};  ///< Those that began after the dossier's date.
   stocktake::ServerContents servers = {};
   stocktake::FirmwareHistory machine_firmware = {};
 
@@ -85,6 +87,10 @@ void examine_host_audit(const evidence::NamedContent& file, Context& context, Ex
 [[nodiscard]] std::vector<report::Translated> outside_control_in(const order::Charter& charter);
 
 void add_line(report::Translated& text, const report::Translated& line);
+
+/// Appends notes to an exhibit. `paragraphs_in` must return the same number for every language.
+void add_notes(Exhibit& out,
+               const std::function<std::vector<std::string>(Language)>& paragraphs_in);
 
 /// Counts equal strings and prints them as "8 × GH100 A01 GSP BROM, 2 × …".
 class WordCount {

@@ -122,6 +122,7 @@ class Examination {
     cloud.name_gpus();
     add_postponed_stocktakes(context_);
     cloud.finish();
+    exclude_later_stocktakes(context_);
   }
 
   /// Azure's answer is also a TPM's statement about the boot.

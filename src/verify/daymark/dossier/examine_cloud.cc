@@ -45,13 +45,7 @@ void replace_key_by_serial(stocktake::GpuResult& gpu, const evidence::DeviceHist
 }
 
 void add_cloud_notes(std::span<const std::shared_ptr<const CloudAnswer>> answers, Exhibit& out) {
-  const std::size_t first = out.notes.size();
-  for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
-    const auto notes = stocktake::cloud_paragraphs(answers, static_cast<Language>(language));
-    out.notes.resize(first + notes.size());
-    for (std::size_t i = 0; i < notes.size(); ++i)
-      out.notes[first + i].at(language) = notes[i];
-  }
+  add_notes(out, [&](Language language) { return stocktake::cloud_paragraphs(answers, language); });
 }
 
 void add_proved_gpu(const stocktake::CloudGpu& gpu, const Context& context, Exhibit& out) {

@@ -14,7 +14,6 @@
 #include "daymark/evidence/cvm/errors.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/errors.h"
-#include "daymark/inventory/stocktake/image/messages.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
 
@@ -64,13 +63,6 @@ std::vector<Translated> notes_on(const StocktakeResult& judgement, const std::st
   for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
     constexpr std::size_t hosts_shown_max = 8;
     auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
-    if (judgement.image) {
-      const auto machines = image_paragraphs(judgement, static_cast<Language>(language));
-      notes.push_back(fmt::format("{} ({}): {}", sanitise(file),
-                                  evidence::minute_in_words(start_of(judgement)),
-                                  trim(image_summary(judgement, static_cast<Language>(language)))));
-      notes.insert(notes.end(), machines.begin(), machines.end());
-    }
     const auto hosts = stocktake::compute_sentences(judgement, static_cast<Language>(language));
     for (std::size_t i = 0; i < std::min(hosts.size(), hosts_shown_max + 1); ++i)
       notes.push_back(i < hosts_shown_max ? hosts[i] : "…");
@@ -277,6 +269,7 @@ void add_stocktake(const StocktakeResult& judgement, Context& context, Exhibit& 
   add_stocktake_findings(judgement, context.equipment, context.firmware, out);
   add_place_findings(judgement, out);
   add_to_history(judgement, out.name, context.history);
+  if (start_of(judgement) > context.options.as_of) context.later_stocktakes.push_back(&out);
   out.is_date_reported = std::ranges::any_of(judgement.accelerators, [](const GpuResult& one) {
     return !one.is_extra && !one.is_date_proved;
   });

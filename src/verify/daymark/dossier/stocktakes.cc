@@ -218,6 +218,22 @@ void add_postponed_stocktakes(Context& context) {
       exhibit->notes.push_back(phrase::firmware_between_records.format_all(file, changed));
     if (named > 0) exhibit->notes.push_back(phrase::named_by_server.format_all(file, named));
   }
+  for (const auto& [result, exhibit] : context.postponed_stocktakes)
+    add_machine_notes(result, context, *exhibit);
+}
+
+void exclude_later_stocktakes(const Context& context) {
+  for (Exhibit* const exhibit : context.later_stocktakes) {
+    for (Finding& one : exhibit->findings) {
+      if (one.supports.empty()) continue;
+      one.supports.clear();
+      one.words = {};
+      one.bearing = Bearing::open;
+      one.reason = errc::dossier_later;
+    }
+    exhibit->notes = {
+        phrase::file_note.format_all(sanitise(exhibit->name), sentences_of(errc::dossier_later))};
+  }
 }
 
 void examine_stocktake_record(const NamedContent& file, Context& context, Exhibit& out) {

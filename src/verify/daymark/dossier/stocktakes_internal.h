@@ -77,6 +77,15 @@ class CloudExaminer {
 /// Completes each of Context::postponed_stocktakes from the others, and adds its findings.
 void add_postponed_stocktakes(Context& context);
 
+/// Adds the verdict on each machine of an image audit, and says which no longer count. All
+/// stocktakes must be in the history.
+void add_machine_notes(const stocktake::StocktakeResult& result, const Context& context,
+                       Exhibit& out);
+
+/// Removes what Context::later_stocktakes say about GPUs, including that one was missing, which
+/// has no date of its own. Invalid answers are still reported.
+void exclude_later_stocktakes(const Context& context);
+
 void examine_stocktake_record(const evidence::NamedContent& file, Context& context, Exhibit& out);
 
 /// Adds the findings for the checks `stocktake`, `genuine` and `firmware`, and passes the

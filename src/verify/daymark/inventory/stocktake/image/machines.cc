@@ -156,11 +156,20 @@ void mark_absent_gpus(const ImageAudit& audit, StocktakeResult& result) {
 void conclude_machines(const StocktakeResult& result, ImageAudit& audit) {
   // The GPUs of one answer share its timing.
   std::map<const AnswerTiming*, MachineResult*> by_answer;
-  for (MachineResult& machine : audit.machines)
+  std::map<std::string_view, MachineResult*> by_row;
+  for (MachineResult& machine : audit.machines) {
     if (machine.timing) by_answer[machine.timing.get()] = &machine;
-  for (const GpuResult& one : result.accelerators) {
+    for (const std::string& row : machine.listed.rows)
+      by_row[row] = &machine;
+  }
+  for (std::size_t i = 0; i < result.accelerators.size(); ++i) {
+    const GpuResult& one = result.accelerators[i];
+    const auto listed = by_row.find(row_of(one));
+    MachineResult* const listed_in = listed == by_row.end() ? nullptr : listed->second;
+    if (listed_in != nullptr) listed_in->gpu_indices.push_back(i);
     const auto found = by_answer.find(one.timing.get());
     if (found == by_answer.end()) continue;
+    if (found->second != listed_in) found->second->gpu_indices.push_back(i);
     found->second->gpus.push_back(one);
     if (one.location) found->second->location = one.location;
   }

@@ -22,6 +22,8 @@ struct MachineResult {
   std::shared_ptr<const AnswerTiming> timing;
   std::shared_ptr<const locate::Location> location;
   std::vector<GpuResult> gpus;
+  /// The positions in StocktakeResult::accelerators of the GPUs that it reported or is listed with.
+  std::vector<std::size_t> gpu_indices;
   std::vector<unsigned> changed_pcrs;     ///< Among PCRs 0 to 3.
   std::vector<unsigned> unrecorded_pcrs;  ///< Those for which there was nothing to compare with.
   bool has_other_firmware = false;        ///< True if another of its answers had other values.

@@ -140,11 +140,16 @@ std::string image_summary(const StocktakeResult& result, Language language) {
   return out;
 }
 
-std::vector<std::string> image_paragraphs(const StocktakeResult& result, Language language) {
+std::vector<std::string> image_paragraphs(const StocktakeResult& result, Language language,
+                                          const std::map<const MachineResult*, Errc>& remarks) {
   if (!result.image) return {};
   std::vector<std::string> out;
-  for (const MachineResult& machine : result.image->machines)
-    if (out.size() < machines_named_max) out.push_back(machine_verdict(machine, language));
+  for (const MachineResult& machine : result.image->machines) {
+    if (out.size() == machines_named_max) break;
+    out.push_back(machine_verdict(machine, language));
+    if (const auto remark = remarks.find(&machine); remark != remarks.end())
+      out.back() += image_phrase::remark.format(language, sentence(remark->second, language));
+  }
   for (const auto& [key, boot] : result.image->unlisted) {
     if (out.size() < machines_named_max)
       out.push_back(image_phrase::unlisted.format(language, to_hex(key)));

@@ -18,8 +18,10 @@ namespace daymark::stocktake {
 /// Says how many machines are confirmed, and what the sample would have revealed.
 [[nodiscard]] std::string image_summary(const StocktakeResult& result, Language language);
 
-/// Returns the verdicts of the first machines, and then what they assume.
-[[nodiscard]] std::vector<std::string> image_paragraphs(const StocktakeResult& result,
-                                                        Language language);
+/// Returns the verdicts of the first machines, and then what they assume. `remarks` selects a
+/// sentence to add to a machine's verdict.
+[[nodiscard]] std::vector<std::string> image_paragraphs(
+    const StocktakeResult& result, Language language,
+    const std::map<const MachineResult*, Errc>& remarks = {});
 
 }  // namespace daymark::stocktake
