@@ -91,12 +91,12 @@ json 1 '.machines[0] | .status == "differs" and .reason.name == "image_zone"' st
 json 1 '.machines[0].reason.name == "image_no_answer"' stocktake judge one.challenge all
 json 0 "(.notes | add | test(\"$verdict.*unmodified hardware\")) and (.serials | length) == 2" dossier --form cac-h20 --from evidence "${trust[@]}"
 
-audit_good1() { # NAME STATUS SERVER_SERIAL PCR_2
-  printf '%s\n' 'Server serial,GPU count,EK,PCR 2' "$3,2,${keys[good1]},$4" >"$1.csv"
+audit_good1() { # NAME STATUS SERVER_SERIAL PCR_2 [GPU_COUNT]
+  printf '%s\n' 'Server serial,GPU count,EK,PCR 2' "$3,${5:-2},${keys[good1]},$4" >"$1.csv"
   succeeds daymark "${new[@]}" --image image.json --list "$1.csv" --out "$1.challenge"
   collect "$1"
   boot 0 good1
-  json "$2" '.expected == 2' stocktake judge "$1.challenge" "$1" --record "history/$1.record"
+  json "$2" ".expected == ${5:-2}" stocktake judge "$1.challenge" "$1" --record "history/$1.record"
 }
 mkdir history
 audit_good1 changed 1 good1 "${zeros//0/1}"
@@ -139,6 +139,15 @@ mv 0000:02:00.0 good1/bus/pci/devices
 audit_good1 returned 0 good1 ''
 mv history/returned.record shortage
 json 0 '.differences == []' "${shortage[@]}"
+
+# A shorter list does not hide that a GPU has gone.
+cp -r shortage retirement
+mv good1/bus/pci/devices/0000:02:00.0 .
+audit_good1 retired 0 good1 '' 1
+mv 0000:02:00.0 good1/bus/pci/devices
+mv history/retired.record retirement
+json 0 '(.serials | length) == 2 and ([.clauses[].lines[] | select(.proof == "stocktake").basis.reported] | max == 0)' \
+  dossier --form chip-security-act --from retirement --trust beacon.pub
 
 # A machine's verdict says if it does not count at the dossier's date.
 verdicts='[.notes[] | select(startswith("good1:"))]'
@@ -196,6 +205,18 @@ json 0 '.basis.level == "L2"' stocktake judge listed.challenge listed --trust "$
 sed -i -e '1i confidential on' -e "/^serial/a maker $work/maker" mock.gpus
 audit_signing1 signed 165200700000{1,2},"${keys[signing1]}"
 json 0 '.basis.proved == 2' stocktake judge signed.challenge signed --simulation-root maker.root.pem
+
+# A count does not settle that a listed GPU was exchanged for another.
+sed -i -e 1d -e /^maker/d mock.gpus
+mkdir exchange
+audit_signing1 exchanged 165200700000{1,3},"${keys[signing1]}"
+json 1 '.machines[0].status == "differs"' stocktake judge exchanged.challenge exchanged --record exchange/a.record
+printf '%s\n' 'Server serial,GPU count,EK' "signing1,2,${keys[signing1]}" >counted.csv
+succeeds daymark "${new[@]}" --image image.json --list counted.csv --out counted.challenge
+collect counted
+boot 0 signing1
+json 0 '.expected == 2' stocktake judge counted.challenge counted --record exchange/b.record
+json 1 '[.differences[].serials[]] == ["1652007000002", "1652007000003"]' dossier --form chip-security-act --from exchange --trust beacon.pub
 
 echo "1652007000001,${keys[good1]}" >>signed.csv
 refused image_list_serial "${new[@]}" --image driver.json --list signed.csv --out bad.challenge

@@ -123,8 +123,9 @@ void add_difference(const stocktake::GpuGroup& group, Translated& words) {
     const std::string stop = evidence::full_stop(static_cast<Language>(i));
     if (!words.at(i).ends_with(stop)) words.at(i) += stop;
   }
-  words = phrase::differing_group.format_all(words, group.serials.size(),
-                                             stocktake::place_words(one.hall, one.host), reason);
+  words = phrase::differing_group.format_all(
+      words, group.serials.size(),
+      stocktake::place_words(one.hall, one.host.empty() ? one.chassis : one.host), reason);
 }
 
 /// Says how the first few groups of GPUs differ, so that a reader can assess an explanation.

@@ -209,14 +209,20 @@ void Stocktakes::finish(std::vector<Exhibit>& exhibits) && {
 }
 
 void add_postponed_stocktakes(Context& context) {
+  std::ranges::stable_sort(context.postponed_stocktakes, {},
+                           [](const auto& one) { return start_of(one.first); });
   for (auto& [result, exhibit] : context.postponed_stocktakes) {
     const std::size_t changed = context.machine_firmware.compare(result);
-    const std::size_t named = context.servers.name_gpus(result);
+    const stocktake::ServerMatches matches = context.servers.name_gpus(result);
+    add_departures(matches, exhibit->name, context.history);
     add_stocktake(result, context, *exhibit);
     const std::string file = sanitise(exhibit->name);
     if (changed > 0)
       exhibit->notes.push_back(phrase::firmware_between_records.format_all(file, changed));
-    if (named > 0) exhibit->notes.push_back(phrase::named_by_server.format_all(file, named));
+    if (matches.named > 0)
+      exhibit->notes.push_back(phrase::named_by_server.format_all(file, matches.named));
+    if (!matches.departed.empty())
+      exhibit->notes.push_back(phrase::departed_note.format_all(file, matches.departed.size()));
   }
   for (const auto& [result, exhibit] : context.postponed_stocktakes)
     add_machine_notes(result, context, *exhibit);

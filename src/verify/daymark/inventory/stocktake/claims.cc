@@ -68,7 +68,8 @@ class AnswerLocator {
   std::map<const AnswerTiming*, std::shared_ptr<const locate::Location>> by_answer_;
 };
 
-/// Bits 0 to 3 stand for the firmware's PCRs, and bit 4 for the audit image.
+/// Bits 0 to 3 stand for the firmware's PCRs, bit 4 for the audit image, and bit 5 for reading the
+/// serial number.
 struct BootChecks {
   unsigned made = 0;
   unsigned to_clear = 0;
@@ -76,6 +77,7 @@ struct BootChecks {
 
 constexpr unsigned firmware_checks = 0b01111;
 constexpr unsigned image_check = 0b10000;
+constexpr unsigned serial_check = 0b100000;
 
 /// What the audit image found must not be cleared by an answer that root can forge, or by one whose
 /// firmware was not compared.
@@ -91,6 +93,24 @@ std::map<const AnswerTiming*, BootChecks> boot_checks_by_answer(const StocktakeR
     if (machine.timing) out[machine.timing.get()] = checks;
   }
   return out;
+}
+
+/// Completes the checks of the GPU's answer. A count cannot clear a difference in serial numbers.
+BootChecks checks_of_gpu(const GpuResult& one, BootChecks out) {
+  const Errc reason = one.reason.code;
+  if (!one.timing && reason == errc::image_gpu_absent) out = {image_check, image_check};
+  if (one.serial.empty() || out.made == 0) return out;
+  out.made |= serial_check;
+  if (reason == errc::image_gpu_absent || reason == errc::image_other_machine ||
+      reason == errc::stocktake_unlisted)
+    out.to_clear |= serial_check;
+  return out;
+}
+
+/// A missing GPU has a time if its server answered without showing it.
+UnixMillis observation_time(const GpuResult& one, UnixMillis start) {
+  const UnixMillis time = one.standing == GpuStatus::missing ? one.time : basis_of(one).time();
+  return time.value == 0 ? start : time;
 }
 
 UnixMillis first_opening(const StocktakeResult& result) {
@@ -234,11 +254,9 @@ void add_to_history(const StocktakeResult& result, const std::string& file,
   for (std::size_t i = 0; i < names.size(); ++i) {
     const GpuResult& one = result.accelerators[i];
     const Basis basis = basis_of(one);
-    const UnixMillis time = basis.time().value == 0 ? start : basis.time();
+    const UnixMillis time = observation_time(one, start);
     const std::string site = normal_site(one.listed_hall);
-    const BootChecks checks = !one.timing && one.reason.code == errc::image_gpu_absent
-                                  ? BootChecks{image_check, image_check}
-                                  : boot_checks[one.timing.get()];
+    const BootChecks checks = checks_of_gpu(one, boot_checks[one.timing.get()]);
     if (one.location) {
       const locate::Observation& seen = one.location->observation;
       history.add(names[i], {place, file, zone_basis_of(one), seen.as_of, seen.is_trusted,

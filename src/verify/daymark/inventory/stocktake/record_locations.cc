@@ -92,7 +92,7 @@ void note_superseded(std::span<const Sighting> all, locate::Location& current) {
 
 /// Results that depend on the others come last.
 Outcome<void> for_each_record(const std::vector<std::string>& files, CompareFilesOptions options,
-                              UnixMillis now, const auto& take) {
+                              UnixMillis now, evidence::DeviceHistory& history, const auto& take) {
   ServerContents servers;
   FirmwareHistory firmware;
   std::vector<std::pair<const std::string*, StocktakeResult>> postponed;
@@ -108,9 +108,10 @@ Outcome<void> for_each_record(const std::vector<std::string>& files, CompareFile
       take(file, result);
     }
   }
+  std::ranges::stable_sort(postponed, {}, [](const auto& one) { return start_of(one.second); });
   for (auto& [file, result] : postponed) {
     firmware.compare(result);
-    servers.name_gpus(result);
+    add_departures(servers.name_gpus(result), *file, history);
     take(*file, result);
   }
   return {};
@@ -140,7 +141,7 @@ Outcome<RecordLocations> locate_in_records(CompareFilesOptions options, UnixMill
       sightings[names[i]].push_back({&file, location_with_firmware(one), one.is_from_bmc});
     }
   };
-  DAYMARK_CHECK(for_each_record(files, options, now, take));
+  DAYMARK_CHECK(for_each_record(files, options, now, history, take));
   follow_relabelled(history, sightings);
   DAYMARK_TRY(const locate::Location unknown,
               locate::find_location({}, options.reader.query, *options.reader.place_names));
