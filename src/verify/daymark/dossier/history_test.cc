@@ -244,5 +244,14 @@ TEST_F(DossierHistory, AContradictionDoesNotExpire) {
   EXPECT_EQ(place(), State::contradicted);
 }
 
+TEST_F(DossierHistory, ExcludesAStocktakeThatNobodyHadAnsweredYet) {
+  auditor_clock_error_ = minutes(-2);
+  add_record(1, "A1", "a", singapore_);
+  options_.as_of = noon + minutes(59);
+  const auto notes = notes_of(made());
+  ASSERT_EQ(notes.size(), 1U);
+  EXPECT_TRUE(notes[0][0].contains("1.record: This evidence does not count")) << notes[0][0];
+}
+
 }  // namespace
 }  // namespace daymark::dossier::testing

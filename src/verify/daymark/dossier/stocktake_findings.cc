@@ -234,6 +234,16 @@ GpuResult against_dossier_list(GpuResult one, const std::string& name, const Equ
   return one;
 }
 
+/// A stocktake whose window is open has found nothing until the first host answers.
+bool began_after(const StocktakeResult& result, UnixMillis time) {
+  const auto is_earlier = [&](const GpuResult& one) {
+    return one.time.value != 0 && one.time <= time;
+  };
+  const auto is_later = [&](const GpuResult& one) { return one.is_date_proved && one.time > time; };
+  return start_of(result) > time || (std::ranges::none_of(result.accelerators, is_earlier) &&
+                                     std::ranges::any_of(result.accelerators, is_later));
+}
+
 }  // namespace
 
 void add_stocktake_findings(const StocktakeResult& judgement, Equipment& equipment,
@@ -270,7 +280,7 @@ void add_stocktake(const StocktakeResult& judgement, Context& context, Exhibit& 
   add_stocktake_findings(judgement, context.equipment, context.firmware, out);
   add_place_findings(judgement, out);
   add_to_history(judgement, out.name, context.history);
-  if (start_of(judgement) > context.options.as_of) context.later_stocktakes.push_back(&out);
+  if (began_after(judgement, context.options.as_of)) context.later_stocktakes.push_back(&out);
   out.is_date_reported = std::ranges::any_of(judgement.accelerators, [](const GpuResult& one) {
     return !one.is_extra && !one.is_date_proved;
   });
