@@ -34,9 +34,10 @@ std::set<std::string> names_of_machine(const MachineResult& machine) {
 std::vector<const MachineResult*> machine_of_each(const StocktakeResult& result) {
   std::vector<const MachineResult*> out(result.accelerators.size());
   for (const MachineResult& machine : machines_in(result)) {
-    for (const std::size_t gpu : machine.gpu_indices)
+    for (const std::size_t gpu : machine.gpu_indices) {
       if (out[gpu] == nullptr || result.accelerators[gpu].timing == machine.timing)
         out[gpu] = &machine;
+    }
   }
   return out;
 }
@@ -164,9 +165,10 @@ class ServerContents::Matcher {
     // Placeholders come last and in numerical order, so the highest is the first to be missing.
     std::set<std::tuple<bool, std::size_t, std::string>> known;
     for (const std::string& name : server.names) {
-      for (const std::string& gpu : contents_.gpus_by_server_[name])
+      for (const std::string& gpu : contents_.gpus_by_server_[name]) {
         if (!taken_.contains(gpu))
           known.emplace(contents_.placeholders_.contains(gpu), gpu.size(), gpu);
+      }
     }
     const auto is_here = [&](const ServerNames* names) {
       return names != nullptr && share_a_name(*names, server.names);
