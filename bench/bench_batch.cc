@@ -11,8 +11,8 @@
 #include <sys/resource.h>
 
 #include "daymark/authority/authority_testing.h"
-#include "daymark/authority/batch_desk.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/licences/batch_desk.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/order/batch.h"
 #include "daymark/store/sqlite.h"
 
@@ -51,7 +51,7 @@ ChipRecord chip_at(std::uint64_t slot) {
   return out;
 }
 
-/// As the tables of authority/sqlite_records.cc are.
+/// As the tables of authority/storage/sqlite_records.cc are.
 void enrol_all(const std::string& path, std::uint64_t count) {
   store::Database db = must(store::Database::open(path), "the database does not open");
   store::Transaction work = must(db.begin(), "no transaction");

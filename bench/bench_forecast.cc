@@ -9,8 +9,8 @@
 #include "figures.h"
 
 #include "daymark/authority/authority_testing.h"
-#include "daymark/authority/batch_desk.h"
 #include "daymark/authority/forecast/forecast.h"
+#include "daymark/authority/licences/batch_desk.h"
 
 namespace daymark::authority {
 namespace {

@@ -14,8 +14,8 @@
 #include "load_host.h"
 #include <sys/prctl.h>
 
-#include "daymark/authority/grant_folder.h"
-#include "daymark/authority/records.h"
+#include "daymark/authority/access/grant_folder.h"
+#include "daymark/authority/storage/records.h"
 #include "daymark/authority/work_queue.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"

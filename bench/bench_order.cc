@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/client.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/file.h"
 #include "daymark/net/unix_socket.h"
 #include "daymark/order/order_file.h"

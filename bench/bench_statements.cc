@@ -10,7 +10,7 @@
 #include "done.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/records.h"
+#include "daymark/authority/storage/records.h"
 #include "daymark/base/file.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/crypto/key_file.h"
@@ -21,7 +21,7 @@
 #include "daymark/usage/billing/summary_builder.h"
 #include "daymark/usage/billing/upload.h"
 #include "daymark/usage/collected_usage.h"
-#include "daymark/usage/disclosure_format_internal.h"
+#include "daymark/usage/disclosure/disclosure_format_internal.h"
 #include "daymark/usage/ledger_checkpoints.h"
 
 namespace daymark::bench {

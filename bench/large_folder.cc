@@ -5,7 +5,7 @@
 #include "chip_rows.h"
 #include "done.h"
 
-#include "daymark/authority/request_book.h"
+#include "daymark/authority/licences/request_book.h"
 #include "daymark/store/sqlite.h"
 #include "daymark/tlog/log_store.h"
 

@@ -3,7 +3,7 @@
 #include "done.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/grants.h"
+#include "daymark/authority/protocol/grants.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/leaf.h"
 #include "daymark/ranging/receipt_batch.h"

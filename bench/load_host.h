@@ -6,7 +6,7 @@
 
 #include "chip_swarm.h"
 
-#include "daymark/authority/sync/client.h"
+#include "daymark/authority/client/sync_client.h"
 #include "daymark/crypto/random.h"
 
 namespace daymark::bench {

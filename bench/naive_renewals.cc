@@ -3,7 +3,7 @@
 #include "figures.h"
 #include <openssl/evp.h>
 
-#include "daymark/authority/records_testing.h"
+#include "daymark/authority/storage/records_testing.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/order/leaf.h"
 #include "daymark/order/order_testing.h"

@@ -5,8 +5,8 @@
 
 #include "chip_swarm.h"
 
-#include "daymark/authority/chip_index.h"
-#include "daymark/authority/request_book.h"
+#include "daymark/authority/gpus/chip_index.h"
+#include "daymark/authority/licences/request_book.h"
 
 namespace daymark::bench {
 

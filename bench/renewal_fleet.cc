@@ -12,7 +12,7 @@
 #include "daymark/authority/postgres/records.h"
 #include "daymark/authority/postgres/requests.h"
 #include "daymark/authority/postgres/state.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/order/leaf_file.h"
 #include "daymark/order/proven.h"
 #include "daymark/store/sqlite.h"

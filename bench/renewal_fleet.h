@@ -8,7 +8,7 @@
 
 #include "chip_swarm.h"
 
-#include "daymark/authority/leaf_archive.h"
+#include "daymark/authority/licences/leaf_archive.h"
 #include "daymark/authority/postgres/session.h"
 #include "daymark/crypto/random.h"
 #include "daymark/sim/fleet/direct_authority.h"

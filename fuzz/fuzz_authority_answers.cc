@@ -2,8 +2,8 @@
 // forms at most.
 #include <cstdlib>
 
-#include "daymark/authority/answers.h"
-#include "daymark/authority/leaf_list.h"
+#include "daymark/authority/protocol/answers.h"
+#include "daymark/authority/protocol/leaf_list.h"
 #include "daymark/cbor/encode.h"
 
 namespace {

@@ -4,7 +4,7 @@
 #include <memory>
 #include <vector>
 
-#include "daymark/authority/batch_terms.h"
+#include "daymark/authority/protocol/batch_terms.h"
 #include "daymark/order/charter.h"
 
 namespace {

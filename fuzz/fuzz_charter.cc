@@ -3,8 +3,8 @@
 #include <vector>
 
 #include "daymark/order/charter.h"
-#include "daymark/order/check.h"
-#include "daymark/order/explain.h"
+#include "daymark/order/charter/check.h"
+#include "daymark/order/charter/explain.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t size) {
   using namespace daymark::order;

@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "daymark/order/charter_text.h"
+#include "daymark/order/charter/charter_text.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t size) {
   using namespace daymark::order;

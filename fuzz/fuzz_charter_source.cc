@@ -3,7 +3,7 @@
 #include <cstdlib>
 
 #include "daymark/crypto/random.h"
-#include "daymark/order/charter_source.h"
+#include "daymark/order/charter/charter_source.h"
 
 namespace {
 

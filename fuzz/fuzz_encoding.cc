@@ -6,8 +6,8 @@
 #include <sstream>
 
 #include "daymark/base/bytes.h"
-#include "daymark/base/encoding.h"
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/encoding.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/base/text.h"
 
 namespace {

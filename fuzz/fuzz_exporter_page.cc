@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/bytes.h"
-#include "daymark/usage/exporter_page.h"
+#include "daymark/usage/exporter/exporter_page.h"
 
 namespace {
 

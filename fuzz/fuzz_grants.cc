@@ -2,7 +2,7 @@
 // is never taken for two.
 #include <cstdlib>
 
-#include "daymark/authority/grants.h"
+#include "daymark/authority/protocol/grants.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t size) {
   using namespace daymark;

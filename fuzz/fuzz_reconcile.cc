@@ -3,7 +3,7 @@
 #include <cmath>
 #include <cstdlib>
 
-#include "daymark/usage/reconcile_power.h"
+#include "daymark/usage/reconcile/reconcile_power.h"
 
 namespace {
 

@@ -1,7 +1,7 @@
 // Sync requests and responses: what is accepted is written back to the same bytes.
 #include <cstdlib>
 
-#include "daymark/authority/sync/message.h"
+#include "daymark/authority/protocol/sync_message.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const daymark::Byte* data, std::size_t size) {
   const daymark::ByteView input(data, size);

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "daymark/ledger/sum_tree.h"
-#include "daymark/usage/account.h"
+#include "daymark/usage/account/account.h"
 
 namespace {
 

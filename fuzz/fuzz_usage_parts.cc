@@ -1,7 +1,7 @@
 // Whatever a proof of usage holds, the ledger that its parts make up sums what they state.
 #include <cstdlib>
 
-#include "daymark/usage/disclosure_parts_internal.h"
+#include "daymark/usage/disclosure/disclosure_parts_internal.h"
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   using namespace daymark;

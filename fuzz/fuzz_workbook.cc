@@ -4,7 +4,7 @@
 #include <cstdlib>
 #include <spanstream>
 
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/workbook/sheets.h"
 #include "daymark/workbook/workbook.h"
 #include "daymark/workbook/workbook_testing.h"

@@ -4,7 +4,7 @@
 #include "daymark/authority/client/inbox_item.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/carried_text.h"
-#include "daymark/order/charter_revision.h"
+#include "daymark/order/charter/charter_revision.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/describe.h"
 #include "daymark/order/errors.h"

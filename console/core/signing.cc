@@ -3,8 +3,8 @@
 #include "platform.h"
 #include "question.h"
 
-#include "daymark/authority/key_login_token.h"
-#include "daymark/authority/proposal.h"
+#include "daymark/authority/protocol/key_login_token.h"
+#include "daymark/authority/protocol/proposal.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/errors.h"
 #include "daymark/order/appeal.h"

@@ -1,12 +1,12 @@
 # The sources that stocktake.cc needs.
 sources(console/core/port *)
-sources(src/host/daymark/base charset charset_guess csv_cell encoding fold_width host_list input_summary input_summary_print json json_node)
+sources(src/host/daymark/base input/charset input/charset_guess csv_cell input/encoding input/fold_width input/host_list input/input_summary input/input_summary_print json json_node)
 sources(src/host/daymark/net endpoint)
 sources(src/verify/daymark/catalog cards phrasebook)
 sources(src/verify/daymark/evidence/ascend *)
 sources(src/verify/daymark/workbook *)
-sources(src/verify/daymark/inventory/list *)
-sources(src/verify/daymark/inventory/stocktake * EXCEPT compare_files input_files output_files)
+sources(src/verify/daymark/inventory/list * table/*)
+sources(src/verify/daymark/inventory/stocktake * compare/* EXCEPT compare_files input_files output_files)
 sources(src/verify/daymark/inventory/stocktake/image *)
 sources(src/verify/daymark/report page svg)
 

@@ -15,7 +15,7 @@
 #include <fmt/format.h>
 
 #include "daymark/agent/enrolment.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

@@ -13,7 +13,7 @@ CALL = re.compile(r'\b(?:get|get_json|post|join_url|path)\b')
 def sources(root):
     """What speaks HTTP on its own: the clients of the modules and of the commands."""
     modules = root / 'src'
-    files = list(modules.glob('*/daymark/authority/client.cc')) + list(modules.glob('*/daymark/net/*client.cc'))
+    files = list(modules.glob('*/daymark/authority/client/client.cc')) + list(modules.glob('*/daymark/net/*client.cc'))
     others = [file for directory in ('cmd', 'src') for file in (root / directory).rglob('*.cc') if not file.stem.endswith('_test')]
     return [*files, *(file for file in others if 'daymark/authority/client' in file.read_text(encoding='utf-8'))]
 

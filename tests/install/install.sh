@@ -28,7 +28,7 @@ said=$("$scratch/build/consumer" "$bundle" "$fingerprint" nowhere) || fail "the 
 if [ "${4:-}" != fetch ]; then
   "$scratch/prefix/bin/daymark" catalog show cm384 >/dev/null
   ! find "$scratch/prefix/include" -name '*_testing.h' | grep . || fail "a test helper is installed"
-  [ ! -e "$scratch/prefix/include/daymark/net/transport_internal.h" ] || fail "a private header is installed"
+  [ ! -e "$scratch/prefix/include/daymark/net/http/transport_internal.h" ] || fail "a private header is installed"
   ! grep -rl "$1" "$scratch/prefix/lib" --include='*.cmake' || fail "the package names the source folder"
 fi
 echo "1 passed, 0 failed"

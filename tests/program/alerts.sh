@@ -20,6 +20,6 @@ until_true test -s "$figures"
 succeeds "$promtool" check metrics <"$figures"
 curl -sf -H "Authorization: Bearer $(cat "$DAYMARK_HOME/client/operator.credential")" \
   "$(jq -r .authority "$DAYMARK_HOME/client/context.json")/metrics" >"$work/authority"
-known() { grep -qE "^$1[ {]" "$figures" "$work/authority" || grep -q "\"${1#daymark_}\"" src/site/daymark/{agent/agent_metrics,node/metrics,node/health/monitor,watch/watcher}.cc src/fleet/daymark/authority/metrics.cc; }
+known() { grep -qE "^$1[ {]" "$figures" "$work/authority" || grep -q "\"${1#daymark_}\"" src/site/daymark/{agent/agent_metrics,node/metrics,node/health/monitor,watch/watcher}.cc src/fleet/daymark/authority/health/metrics.cc; }
 while read -r name; do succeeds known "$name"; done < <(grep -oE 'daymark_[a-z_]+' packaging/alerts.yml | sort -u)
 finish

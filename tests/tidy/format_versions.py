@@ -14,9 +14,9 @@ LITERAL = r"open_array\([^;]*\);\s*\w+\.put_unsigned\((\d+)\);"
 # For each row whose version is not in a text marker: a pattern, and the files in which its highest match is the version.
 # A pattern without a group is counted instead.
 NUMBERS = {
-    "SQLite schema": (r"std::array<std::string_view, (\d+)> schema\b", "authority/sqlite_records.cc"),
+    "SQLite schema": (r"std::array<std::string_view, (\d+)> schema\b", "authority/storage/sqlite_records.cc"),
     "PostgreSQL schema": (r"\{\w+, (?:true|false)\}", "authority/postgres/schema.cc"),
-    "Licence batch": (LITERAL, "authority/leaf_archive.cc"),
+    "Licence batch": (LITERAL, "authority/licences/leaf_archive.cc"),
     "Charter": (r"enum class Edition [^}]*= (\d+),?\s*\}", "order/edition.h"),
     "Licence, renewal request, order receipt and emergency grant": (r"second = (\d+)", "order/edition.h"),
     "Attestation": (r'governor-attestation-(\d+)"', "governor/documents.h"),
@@ -33,7 +33,7 @@ NUMBERS = {
     "Usage summary": (CONSTANT, "usage/billing/summary.cc"),
     "Cluster quota allocation": (CONSTANT, "gate/cluster/allocation_files.cc"),
     "Cluster quota log entry": (CONSTANT, "cluster/log_entry.cc"),
-    "Usage proof": (CONSTANT, "usage/disclosure_format_internal.h"),
+    "Usage proof": (CONSTANT, "usage/disclosure/disclosure_format_internal.h"),
     "Egress record": (CONSTANT, "egress/record_form.cc"),
     "Stocktake statement": (CONSTANT, "inventory/stocktake/answer.cc"),
     "Unseal request": (LITERAL, "sealing/request.cc"),

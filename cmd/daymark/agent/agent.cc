@@ -13,14 +13,14 @@
 #include <fcntl.h>
 #include <sys/file.h>
 
-#include "daymark/agent/live_meter.h"
-#include "daymark/agent/meter.h"
-#include "daymark/agent/metering_state.h"
+#include "daymark/agent/metering/live_meter.h"
+#include "daymark/agent/metering/meter.h"
+#include "daymark/agent/metering/metering_state.h"
+#include "daymark/agent/metering/usage_recorder.h"
 #include "daymark/agent/progress_summary.h"
 #include "daymark/agent/round.h"
 #include "daymark/agent/transport.h"
-#include "daymark/agent/usage_recorder.h"
-#include "daymark/authority/several_authorities.h"
+#include "daymark/authority/client/several_authorities.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
 #include "daymark/device/isolation/driver_release.h"

@@ -10,8 +10,8 @@
 #include "console/console.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/move.h"
 #include "daymark/authority/server.h"
+#include "daymark/authority/storage/move.h"
 #include "daymark/base/file.h"
 #include "daymark/catalog/device_models.h"
 #include "daymark/crypto/random.h"

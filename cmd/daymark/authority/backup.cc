@@ -1,5 +1,5 @@
 // daymark authority backup|check: copies an authority's directory, and verifies a copy.
-#include "daymark/authority/backup.h"
+#include "daymark/authority/storage/backup.h"
 
 #include <filesystem>
 

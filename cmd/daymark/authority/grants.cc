@@ -5,8 +5,8 @@
 #include "common/home.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/grant_json_internal.h"
-#include "daymark/authority/grant_store.h"
+#include "daymark/authority/access/grant_store.h"
+#include "daymark/authority/protocol/grant_json_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"

@@ -10,8 +10,8 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
-#include "daymark/order/charter_file.h"
-#include "daymark/order/charter_revision.h"
+#include "daymark/order/charter/charter_file.h"
+#include "daymark/order/charter/charter_revision.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::cli {

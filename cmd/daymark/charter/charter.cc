@@ -10,10 +10,10 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
-#include "daymark/order/charter_file.h"
-#include "daymark/order/charter_text.h"
+#include "daymark/order/charter/charter_file.h"
+#include "daymark/order/charter/charter_text.h"
+#include "daymark/order/charter/explain.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/explain.h"
 
 namespace daymark::cli {
 

@@ -9,7 +9,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/order/charter_file.h"
+#include "daymark/order/charter/charter_file.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::cli {

@@ -5,10 +5,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/order/charter/check_new.h"
+#include "daymark/order/charter/outside_control.h"
+#include "daymark/order/charter/powers.h"
 #include "daymark/order/charter_arithmetic.h"
-#include "daymark/order/check_new.h"
-#include "daymark/order/outside_control.h"
-#include "daymark/order/powers.h"
 
 namespace daymark::cli {
 

@@ -7,7 +7,7 @@
 
 #include "common/session.h"
 
-#include "daymark/order/check.h"
+#include "daymark/order/charter/check.h"
 
 namespace daymark::cli {
 

@@ -4,7 +4,7 @@
 #include "common/order_summary.h"
 #include <fmt/format.h>
 
-#include "daymark/order/charter_revision.h"
+#include "daymark/order/charter/charter_revision.h"
 
 namespace daymark::cli {
 

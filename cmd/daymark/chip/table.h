@@ -6,7 +6,7 @@
 #include "common/session.h"
 
 #include "daymark/agent/agent.h"
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 
 namespace daymark::cli {
 

@@ -10,10 +10,10 @@
 #include "daymark/authority/client/charter_proposal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/node/installation/handover.h"
-#include "daymark/node/installation/secret_keys.h"
+#include "daymark/node/installation/production/handover.h"
+#include "daymark/node/installation/production/secret_keys.h"
 #include "daymark/node/installation/setup.h"
-#include "daymark/order/charter_file.h"
+#include "daymark/order/charter/charter_file.h"
 
 namespace daymark::cli {
 

@@ -3,8 +3,8 @@
 #include "common/home.h"
 #include "common/signers.h"
 
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/authority/client/proposals.h"
-#include "daymark/authority/grant_folder.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"

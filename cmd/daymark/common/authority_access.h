@@ -5,7 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 
 namespace daymark::cli {
 

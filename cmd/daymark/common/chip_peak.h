@@ -13,7 +13,7 @@
 #include "daymark/device/driver.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/settings.h"
-#include "daymark/usage/account.h"
+#include "daymark/usage/account/account.h"
 
 namespace daymark::cli {
 

@@ -4,7 +4,7 @@
 
 #include "daymark/authority/client/edition_check.h"
 #include "daymark/authority/client/geofence_check.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

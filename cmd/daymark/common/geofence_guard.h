@@ -6,7 +6,7 @@
 #include "common/home.h"
 #include "common/session.h"
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/order/order_file.h"
 
 namespace daymark::cli {

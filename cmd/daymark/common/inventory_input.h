@@ -6,7 +6,7 @@
 
 #include "common/session.h"
 
-#include "daymark/base/input_summary.h"
+#include "daymark/base/input/input_summary.h"
 #include "daymark/inventory/list/read_list.h"
 
 namespace daymark::cli {

@@ -7,9 +7,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/error_table.h"
-#include "daymark/order/charter_revision.h"
+#include "daymark/order/charter/charter_revision.h"
 #include "daymark/order/order_file.h"
 #include "daymark/order/timing.h"
 

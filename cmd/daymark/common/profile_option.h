@@ -5,7 +5,7 @@
 
 #include "common/session.h"
 
-#include "daymark/order/owner_profile.h"
+#include "daymark/order/charter/owner_profile.h"
 
 namespace daymark::cli {
 

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "daymark/base/cell_time.h"
 #include "daymark/base/failure.h"
+#include "daymark/base/input/cell_time.h"
 
 namespace daymark::cli {
 

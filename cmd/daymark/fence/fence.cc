@@ -9,7 +9,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/charter_history.h"
-#include "daymark/authority/fence_terms.h"
+#include "daymark/authority/protocol/fence_terms.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/geo/borders.h"

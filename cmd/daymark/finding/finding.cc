@@ -15,7 +15,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/crypto/random.h"
-#include "daymark/order/signer_sets.h"
+#include "daymark/order/charter/signer_sets.h"
 
 namespace daymark::cli {
 

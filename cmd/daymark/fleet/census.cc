@@ -7,7 +7,7 @@
 #include "common/data_files.h"
 #include "fleet/subcommands.h"
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/census/census_print.h"
 #include "daymark/inventory/census/read_custody.h"

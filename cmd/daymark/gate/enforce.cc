@@ -20,7 +20,7 @@
 #include "daymark/gate/permits/slices.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/opening_report.h"
 #include "daymark/os/cgroup.h"

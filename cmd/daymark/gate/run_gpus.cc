@@ -10,7 +10,7 @@
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/gate/gpu_selection.h"
 #include "daymark/node/installation/directory.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/settings.h"
 
 namespace daymark::cli {

@@ -18,7 +18,7 @@
 #include "daymark/net/signals.h"
 #include "daymark/net/unix_socket.h"
 #include "daymark/tpm/exchange.h"
-#include "daymark/usage/account.h"
+#include "daymark/usage/account/account.h"
 
 namespace daymark::cli {
 

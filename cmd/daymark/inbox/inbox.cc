@@ -8,7 +8,7 @@
 
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/denial.h"
-#include "daymark/authority/expiries.h"
+#include "daymark/authority/health/expiries.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"

@@ -5,7 +5,7 @@
 #include "daymark/authority/client/beacon_receipts.h"
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/chip_lookup.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/net/errors.h"
 
 namespace daymark::cli {

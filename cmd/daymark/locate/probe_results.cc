@@ -5,10 +5,10 @@
 #include "common/home.h"
 #include "locate/options.h"
 
-#include "daymark/base/encoding.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/input/encoding.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/probes/observe.h"
 

@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/monitor/log_watcher.h"
 #include "daymark/node/installation/context.h"
 

@@ -9,7 +9,7 @@
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/authority/client/disclosures.h"
 #include "daymark/authority/client/proposals.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
 

@@ -20,19 +20,19 @@
 
 #include "daymark/authority/client/batch_review.h"
 #include "daymark/authority/client/order_lookup.h"
-#include "daymark/authority/leaf_list.h"
-#include "daymark/authority/order_check.h"
+#include "daymark/authority/orders/order_check.h"
+#include "daymark/authority/protocol/leaf_list.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
+#include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/leaf.h"
 #include "daymark/order/order_file.h"
 #include "daymark/order/reviewed_signing.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::cli {
 

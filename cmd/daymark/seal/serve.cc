@@ -8,7 +8,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/gate/unseal/key_server.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/net/signals.h"
 #include "daymark/sealing/sealed_file.h"
 

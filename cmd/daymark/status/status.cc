@@ -16,7 +16,7 @@
 #include "status/text.h"
 #include <fmt/format.h>
 
-#include "daymark/agent/metering_state.h"
+#include "daymark/agent/metering/metering_state.h"
 #include "daymark/agent/words.h"
 #include "daymark/base/text.h"
 #include "daymark/node/gpu_status.h"

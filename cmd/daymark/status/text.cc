@@ -7,7 +7,7 @@
 #include "status/phrases.h"
 
 #include "daymark/agent/words.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"

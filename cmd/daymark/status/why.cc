@@ -13,7 +13,7 @@
 
 #include "daymark/agent/words.h"
 #include "daymark/authority/client/denial.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"

@@ -12,8 +12,8 @@
 #include "daymark/crypto/random.h"
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/inventory/stocktake/image/errors.h"
-#include "daymark/net/http_client.h"
-#include "daymark/node/installation/gpu_survey.h"
+#include "daymark/net/http/http_client.h"
+#include "daymark/node/installation/gpus/gpu_survey.h"
 
 namespace daymark::cli {
 

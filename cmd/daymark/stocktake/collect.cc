@@ -14,7 +14,7 @@
 #include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
 #include "daymark/net/endpoint.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/net/signals.h"
 
 namespace daymark::cli {

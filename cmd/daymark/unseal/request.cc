@@ -6,7 +6,7 @@
 
 #include "daymark/agent/transport.h"
 #include "daymark/authority/client/bundle_collector.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"

@@ -10,8 +10,8 @@
 #include "daymark/base/text.h"
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/node/exporter_driver.h"
-#include "daymark/node/installation/gpu_list.h"
-#include "daymark/node/installation/gpu_update.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_update.h"
 
 namespace daymark::cli {
 

@@ -4,10 +4,10 @@
 #include "up/production.h"
 
 #include "daymark/authority/client/charter_history.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/handover.h"
+#include "daymark/node/installation/production/handover.h"
 #include "daymark/node/installation/trust.h"
 
 namespace daymark::cli {

@@ -5,7 +5,7 @@
 
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/directory.h"
-#include "daymark/node/installation/handover.h"
+#include "daymark/node/installation/production/handover.h"
 
 namespace daymark::cli {
 

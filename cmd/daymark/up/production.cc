@@ -15,9 +15,9 @@
 #include "daymark/node/health/probes.h"
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/handover.h"
-#include "daymark/node/installation/party_access.h"
-#include "daymark/node/installation/production.h"
+#include "daymark/node/installation/production/handover.h"
+#include "daymark/node/installation/production/party_access.h"
+#include "daymark/node/installation/production/production.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/trust.h"
 

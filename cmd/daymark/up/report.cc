@@ -11,15 +11,15 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "daymark/authority/batch_terms.h"
+#include "daymark/authority/protocol/batch_terms.h"
 #include "daymark/authority/service.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/node/installation/enforcement.h"
-#include "daymark/node/installation/gpu_update.h"
-#include "daymark/node/installation/local_roles.h"
+#include "daymark/node/installation/gpus/gpu_update.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/order/charter_arithmetic.h"
 
 namespace daymark::cli {

@@ -5,7 +5,7 @@
 #include "up/subcommands.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/node/installation/errors.h"

@@ -16,7 +16,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/evidence/basis.h"
 #include "daymark/usage/billing/proof_format.h"
-#include "daymark/usage/proof_signers.h"
+#include "daymark/usage/disclosure/proof_signers.h"
 
 namespace daymark::cli {
 

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "daymark/usage/accounting_errors.h"
-#include "daymark/usage/disclosure_choice.h"
+#include "daymark/usage/disclosure/disclosure_choice.h"
 
 namespace daymark::cli {
 

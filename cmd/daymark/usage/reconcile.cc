@@ -13,8 +13,8 @@
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/state_files.h"
-#include "daymark/usage/accounting_fleet.h"
-#include "daymark/usage/reconcile_power.h"
+#include "daymark/usage/reconcile/accounting_fleet.h"
+#include "daymark/usage/reconcile/reconcile_power.h"
 
 namespace daymark::cli {
 

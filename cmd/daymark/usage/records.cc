@@ -12,7 +12,7 @@
 #include "daymark/governor/client.h"
 #include "daymark/net/errors.h"
 #include "daymark/node/installation/directory.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 
 namespace daymark::cli {
 

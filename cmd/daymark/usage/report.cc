@@ -12,7 +12,7 @@
 #include "daymark/ledger/errors.h"
 #include "daymark/report/usage_page.h"
 #include "daymark/usage/billing/statement.h"
-#include "daymark/usage/disclosure_choice.h"
+#include "daymark/usage/disclosure/disclosure_choice.h"
 #include "daymark/usage/fleet_usage.h"
 #include "daymark/usage/statement_columns.h"
 

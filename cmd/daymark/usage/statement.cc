@@ -11,7 +11,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/authority/client/usage_statement.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"

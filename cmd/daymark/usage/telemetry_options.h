@@ -7,7 +7,7 @@
 #include "common/commands.h"
 #include "common/time_zone_option.h"
 
-#include "daymark/usage/telemetry.h"
+#include "daymark/usage/telemetry/telemetry.h"
 
 namespace daymark::cli {
 

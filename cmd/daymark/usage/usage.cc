@@ -8,7 +8,7 @@
 #include "usage/subcommands.h"
 #include "usage/telemetry_options.h"
 
-#include "daymark/usage/account.h"
+#include "daymark/usage/account/account.h"
 
 namespace daymark::cli {
 

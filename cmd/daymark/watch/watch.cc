@@ -19,7 +19,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/endpoint.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/net/signals.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/state_files.h"

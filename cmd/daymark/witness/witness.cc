@@ -3,7 +3,7 @@
 #include "common/commands.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/tls_key.h"
+#include "daymark/authority/protocol/tls_key.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/key_file.h"

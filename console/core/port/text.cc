@@ -8,7 +8,7 @@
 
 #include <iconv.h>
 
-#include "daymark/base/unicode_nfc.h"
+#include "daymark/base/input/unicode_nfc.h"
 
 extern "C" {
 

@@ -5,12 +5,12 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/error_status.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/access/key_login.h"
 #include "daymark/authority/forecast/recent_batches.h"
-#include "daymark/authority/key_login.h"
-#include "daymark/authority/retirements.h"
-#include "daymark/authority/routes.h"
+#include "daymark/authority/gpus/retirements.h"
+#include "daymark/authority/protocol/error_status.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/routes/routes.h"
 #include "daymark/authority/sync/writer.h"
 
 namespace daymark::authority {

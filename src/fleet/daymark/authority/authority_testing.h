@@ -11,10 +11,10 @@
 
 #include <unistd.h>
 
-#include "daymark/authority/leaf_archive_testing.h"
-#include "daymark/authority/order_desk.h"
-#include "daymark/authority/renewal_desk.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/licences/leaf_archive_testing.h"
+#include "daymark/authority/licences/renewal_desk.h"
+#include "daymark/authority/orders/order_desk.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/net/errors.h"
 #include "daymark/order/order_testing.h"

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "daymark/authority/answers.h"
 #include "daymark/authority/authority_testing.h"
-#include "daymark/authority/roles.h"
+#include "daymark/authority/protocol/answers.h"
+#include "daymark/authority/protocol/roles.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/ranging/receipt_batch.h"
 

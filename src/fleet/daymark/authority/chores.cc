@@ -6,15 +6,15 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/batch_interval.h"
-#include "daymark/authority/batch_pruning.h"
-#include "daymark/authority/charter_renewal.h"
 #include "daymark/authority/chores_internal.h"
 #include "daymark/authority/follower.h"
-#include "daymark/authority/geofences.h"
+#include "daymark/authority/gpus/retirements.h"
+#include "daymark/authority/health/peer_heads_internal.h"
+#include "daymark/authority/licences/batch_interval.h"
+#include "daymark/authority/licences/batch_pruning.h"
+#include "daymark/authority/licences/geofences.h"
 #include "daymark/authority/metering/collector.h"
-#include "daymark/authority/peer_heads_internal.h"
-#include "daymark/authority/retirements.h"
+#include "daymark/authority/orders/charter_renewal.h"
 #include "daymark/authority/retry_loop.h"
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/base/file.h"

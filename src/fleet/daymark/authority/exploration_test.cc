@@ -12,10 +12,10 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "daymark/authority/batch_desk.h"
 #include "daymark/authority/chip_testing.h"
-#include "daymark/authority/errors.h"
-#include "daymark/authority/leaf_desk.h"
+#include "daymark/authority/licences/batch_desk.h"
+#include "daymark/authority/licences/leaf_desk.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 
 namespace daymark::authority {

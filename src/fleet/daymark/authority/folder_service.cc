@@ -1,10 +1,10 @@
 #include <optional>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/grant_folder.h"
-#include "daymark/authority/residence.h"
+#include "daymark/authority/access/grant_folder.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/service.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/storage/residence.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/base/file.h"
 #include "daymark/tlog/errors.h"
 

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 
 namespace daymark::authority {
 

@@ -4,8 +4,8 @@
 
 #include "daymark/authority/authority.h"
 #include "daymark/authority/chip_testing.h"
-#include "daymark/authority/errors.h"
-#include "daymark/authority/grants_testing.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/protocol/grants_testing.h"
 #include "daymark/authority/serving_testing.h"
 
 namespace daymark::authority {

@@ -7,11 +7,11 @@
 #include <optional>
 #include <string>
 
-#include "daymark/authority/rate_limiter.h"
+#include "daymark/authority/access/rate_limiter.h"
 #include "daymark/authority/retry_loop.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/time.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/net/tls.h"
 
 namespace daymark::authority {

@@ -9,14 +9,14 @@
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/authority/authority_testing.h"
-#include "daymark/authority/client.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/authority/serving_testing.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/manual_clock.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/net/tls_testing.h"
 #include "daymark/tlog/witness.h"
 

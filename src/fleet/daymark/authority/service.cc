@@ -1,11 +1,11 @@
 #include "daymark/authority/service.h"
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/postgres/replica.h"
 #include "daymark/authority/postgres/state.h"
-#include "daymark/authority/residence.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/storage/residence.h"
 #include "daymark/base/log.h"
-#include "daymark/order/check.h"
+#include "daymark/order/charter/check.h"
 #include "daymark/tlog/errors.h"
 
 namespace daymark::authority {

@@ -11,7 +11,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/authority_testing.h"
-#include "daymark/authority/renewal_testing.h"
+#include "daymark/authority/licences/renewal_testing.h"
 #include "daymark/authority/service.h"
 #include "daymark/authority/serving_testing.h"
 #include "daymark/base/hex.h"

@@ -3,7 +3,7 @@
 
 #include <thread>
 
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 
 namespace daymark::authority::testing {
 

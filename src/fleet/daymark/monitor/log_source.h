@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "daymark/base/failure.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/net/log_client.h"
 
 namespace daymark::monitor {

@@ -10,7 +10,7 @@
 #include "daymark/base/manual_clock.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/monitor/monitor_testing.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_testing.h"
 #include "daymark/net/log_files.h"
 #include "daymark/tlog/log_store.h"
 

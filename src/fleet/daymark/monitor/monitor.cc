@@ -10,7 +10,7 @@
 #include "daymark/governor/documents.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/proxy.h"
+#include "daymark/net/http/proxy.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/note_writer.h"
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <vector>
 
-#include "daymark/net/http.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/tlog/mirror_store.h"
 #include "daymark/witness/service.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/net/witness_client.h"
 
 namespace daymark::witness {

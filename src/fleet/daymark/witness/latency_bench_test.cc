@@ -9,7 +9,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/base/temporary_directory.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_testing.h"
 #include "daymark/witness/service.h"
 
 namespace daymark::witness {

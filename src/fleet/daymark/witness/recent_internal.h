@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-#include "daymark/net/http.h"
+#include "daymark/net/http/http.h"
 #include "daymark/tlog/checkpoint.h"
 #include "daymark/witness/checkpoint_history.h"
 #include "daymark/witness/service.h"

@@ -23,7 +23,7 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/base/time.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/tlog/note_writer.h"
 
 namespace daymark::witness {

@@ -13,7 +13,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_testing.h"
 #include "daymark/net/log_client.h"
 #include "daymark/net/log_files.h"
 #include "daymark/net/witness_client.h"

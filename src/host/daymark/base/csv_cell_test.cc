@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 
 namespace daymark {
 namespace {

@@ -4,7 +4,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/governor_testing.h"
-#include "daymark/order/check.h"
+#include "daymark/order/charter/check.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::governor {

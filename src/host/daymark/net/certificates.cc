@@ -12,7 +12,7 @@
 #include <openssl/rand.h>
 #include <openssl/x509v3.h>
 
-#include "daymark/base/encoding.h"
+#include "daymark/base/input/encoding.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/net/errors.h"

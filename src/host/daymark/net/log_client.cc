@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "daymark/net/errors.h"
-#include "daymark/net/gzip_internal.h"
-#include "daymark/net/retry.h"
+#include "daymark/net/http/gzip_internal.h"
+#include "daymark/net/http/retry.h"
 #include "daymark/net/url.h"
 #include "daymark/tlog/tiles.h"
 

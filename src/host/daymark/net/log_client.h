@@ -8,7 +8,7 @@
 #include "daymark/base/bytes.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 
 namespace daymark::net {
 

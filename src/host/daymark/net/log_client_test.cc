@@ -7,7 +7,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_testing.h"
 #include "daymark/net/log_files.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/tiles.h"

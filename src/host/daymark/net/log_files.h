@@ -8,7 +8,7 @@
 
 #include "daymark/base/bytes.h"
 #include "daymark/base/failure.h"
-#include "daymark/net/http.h"
+#include "daymark/net/http/http.h"
 
 namespace daymark::net {
 

@@ -9,8 +9,8 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
-#include "daymark/net/http_client.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_client.h"
+#include "daymark/net/http/http_server.h"
 
 namespace daymark::net {
 namespace {

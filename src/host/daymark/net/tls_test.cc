@@ -11,8 +11,8 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_client.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_client.h"
+#include "daymark/net/http/http_testing.h"
 #include "daymark/net/tls_internal.h"
 #include "daymark/net/tls_testing.h"
 

@@ -7,7 +7,7 @@
 
 #include "daymark/base/manual_clock.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_testing.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/note_writer.h"
 #include "daymark/tlog/tree.h"

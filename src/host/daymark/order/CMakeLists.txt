@@ -1,14 +1,14 @@
 daymark_library(order
-  SOURCES batch.cc charter_differences.cc charter_fields.cc charter_file.cc charter_print.cc charter_revision.cc charter_source.cc charter_spec.cc charter_text.cc
-    check.cc check_log.cc check_new.cc check_order.cc check_second.cc
-    content_writer.cc describe.cc describe_json.cc draft.cc explain.cc signed_file.cc finding.cc finding_file.cc geofence.cc
-    lapse.cc leaf_file.cc missing_signatures.cc named.cc open_content.cc outside_control.cc owner_profile.cc
-    order_file.cc phrases.cc powers.cc powers_text.cc reviewed_signing.cc signer_sets.cc voucher.cc signing_rules.cc batch_summary.cc timing.cc
+  SOURCES batch.cc charter/charter_differences.cc charter/charter_fields.cc charter/charter_file.cc charter/charter_print.cc charter/charter_revision.cc charter/charter_source.cc charter/charter_spec.cc charter/charter_text.cc
+    charter/check.cc charter/check_log.cc charter/check_new.cc check_order.cc charter/check_second.cc
+    content_writer.cc describe.cc describe_json.cc draft.cc charter/explain.cc signed_file.cc finding.cc finding_file.cc geofence.cc
+    lapse.cc leaf_file.cc missing_signatures.cc named.cc open_content.cc charter/outside_control.cc charter/owner_profile.cc
+    order_file.cc phrases.cc charter/powers.cc charter/powers_text.cc reviewed_signing.cc charter/signer_sets.cc voucher.cc signing_rules.cc batch_summary.cc timing.cc
 
-  TESTS batch_test.cc charter_file_test.cc charter_revision_test.cc charter_source_test.cc charter_text_test.cc
-    check_order_test.cc check_test.cc powers_test.cc
+  TESTS batch_test.cc charter/charter_file_test.cc charter/charter_revision_test.cc charter/charter_source_test.cc charter/charter_text_test.cc
+    check_order_test.cc charter/check_test.cc charter/powers_test.cc
     delivery_size_test.cc
-    describe_test.cc explain_test.cc finding_test.cc lapse_test.cc missing_signatures_test.cc order_file_test.cc
+    describe_test.cc charter/explain_test.cc finding_test.cc lapse_test.cc missing_signatures_test.cc order_file_test.cc
     proven_flip_test.cc proven_kinds_test.cc reviewed_signing_test.cc signing_rules_test.cc timing_test.cc
   TEST_DEPENDS daymark_order_testing
   DEPENDS daymark::base daymark::crypto daymark::cbor daymark::tlog

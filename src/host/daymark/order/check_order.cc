@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "daymark/base/time.h"
-#include "daymark/order/check.h"
+#include "daymark/order/charter/check.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
 

@@ -7,8 +7,8 @@
 #include "daymark/base/time.h"
 #include "daymark/order/carried.h"
 #include "daymark/order/carried_text.h"
+#include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/phrases_internal.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::order {
 

@@ -6,8 +6,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/phrases_internal.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::order {
 

@@ -1,7 +1,7 @@
 #include <array>
 
+#include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/phrases_internal.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::order::internal {
 

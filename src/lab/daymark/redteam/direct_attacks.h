@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "daymark/authority/publisher.h"
+#include "daymark/authority/orders/publisher.h"
 #include "daymark/governor/client.h"
 #include "daymark/order/order_file.h"
 

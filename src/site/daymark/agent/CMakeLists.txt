@@ -1,10 +1,10 @@
 daymark_library(agent
   SOURCES beacon_mesh.cc image_build.cc last_state.cc
-    usage_backlog.cc usage_recorder.cc
-    agent.cc agent_metrics.cc agent_state.cc applicant.cc attestation.cc beacon_finder.cc burst.cc burst_message.cc enrolment.cc fence_watch.cc firmware_process.cc governor_host.cc governor_process.cc job_account.cc live_meter.cc machine.cc meter.cc
-    meter_core.cc meter_sources.cc metering_state.cc
+    metering/usage_backlog.cc metering/usage_recorder.cc
+    agent.cc agent_metrics.cc agent_state.cc applicant.cc attestation.cc beacon_finder.cc burst.cc burst_message.cc enrolment.cc fence_watch.cc firmware_process.cc governor_host.cc governor_process.cc metering/job_account.cc metering/live_meter.cc machine.cc metering/meter.cc
+    metering/meter_core.cc metering/meter_sources.cc metering/metering_state.cc
     offers.cc outbox.cc progress_summary.cc ranging_client.cc round.cc transport.cc words.cc
-  TESTS agent_metrics_test.cc agent_orders_test.cc agent_renewal_test.cc agent_state_test.cc agent_test.cc applicant_test.cc attestation_test.cc beacon_finder_test.cc burst_message_test.cc burst_test.cc egress_test.cc fence_watch_test.cc governor_process_test.cc live_meter_test.cc meter_sources_test.cc meter_test.cc
+  TESTS agent_metrics_test.cc agent_orders_test.cc agent_renewal_test.cc agent_state_test.cc agent_test.cc applicant_test.cc attestation_test.cc beacon_finder_test.cc burst_message_test.cc burst_test.cc egress_test.cc fence_watch_test.cc governor_process_test.cc metering/live_meter_test.cc metering/meter_sources_test.cc metering/meter_test.cc
     beacon_mesh_test.cc image_build_test.cc offers_test.cc outbox_test.cc
     tpm_process_test.cc
     ranging_client_test.cc

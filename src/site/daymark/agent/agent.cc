@@ -6,9 +6,9 @@
 #include <span>
 
 #include "daymark/agent/burst.h"
-#include "daymark/agent/metering_state.h"
-#include "daymark/authority/host_claim.h"
-#include "daymark/authority/sync/mailbox.h"
+#include "daymark/agent/metering/metering_state.h"
+#include "daymark/authority/client/mailbox.h"
+#include "daymark/authority/protocol/host_claim.h"
 #include "daymark/base/timer.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/errors.h"

@@ -14,11 +14,11 @@
 #include <vector>
 
 #include "daymark/agent/fence_watch.h"
+#include "daymark/agent/metering/usage_backlog.h"
 #include "daymark/agent/offers.h"
 #include "daymark/agent/outbox.h"
 #include "daymark/agent/ranging_client.h"
-#include "daymark/agent/usage_backlog.h"
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/client.h"
@@ -84,7 +84,7 @@ struct AgentPeers {
   /// For AgentState::absent; may be empty.
   std::function<bool()> is_absent = nullptr;
   /// The hash of the agent's credential. Its attestations then show the authority that the chip is
-  /// on this host (authority/host_claim.h).
+  /// on this host (authority/protocol/host_claim.h).
   std::optional<Digest> credential = {};  // NOLINT(readability-redundant-member-init)
   /// For AgentState::metering; may be empty.
   std::function<Outcome<void>()> metering = nullptr;

@@ -1,7 +1,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/agent/agent.h"
-#include "daymark/agent/metering_state.h"
+#include "daymark/agent/metering/metering_state.h"
 #include "daymark/agent/words.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"

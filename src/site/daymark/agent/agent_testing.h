@@ -12,7 +12,7 @@
 #include <gtest/gtest.h>
 
 #include "daymark/agent/agent.h"
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/governor_testing.h"

@@ -5,7 +5,7 @@
 
 #include "daymark/authority/authority.h"
 #include "daymark/authority/chip_testing.h"
-#include "daymark/authority/grants_testing.h"
+#include "daymark/authority/protocol/grants_testing.h"
 #include "daymark/authority/serving_testing.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/crypto/key_file.h"

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "daymark/agent/ranging_client.h"
-#include "daymark/authority/helper.h"
+#include "daymark/authority/protocol/helper.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::agent {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/signer.h"

@@ -4,7 +4,7 @@
 
 #include "daymark/agent/agent_metrics.h"
 #include "daymark/agent/beacon_finder.h"
-#include "daymark/authority/sync/client.h"
+#include "daymark/authority/client/sync_client.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"

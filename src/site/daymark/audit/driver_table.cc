@@ -8,7 +8,7 @@
 
 #include "daymark/audit/errors.h"
 #include "daymark/audit/vulnerabilities.h"
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/base/text.h"
 
 namespace daymark::audit {

@@ -5,7 +5,7 @@
 #include "daymark/collateral/downloads_internal.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/cvm/errors.h"
-#include "daymark/net/retry.h"
+#include "daymark/net/http/retry.h"
 #include "daymark/net/url.h"
 
 namespace daymark::collateral {

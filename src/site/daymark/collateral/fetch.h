@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "daymark/evidence/cvm/collateral.h"
-#include "daymark/net/http_connection.h"
+#include "daymark/net/http/http_connection.h"
 
 namespace daymark::collateral {
 

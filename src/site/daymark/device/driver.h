@@ -42,7 +42,7 @@
 #include "daymark/base/bytes.h"
 #include "daymark/base/failure.h"
 #include "daymark/device/inventory.h"
-#include "daymark/usage/telemetry.h"
+#include "daymark/usage/telemetry/telemetry.h"
 
 namespace daymark::device {
 

@@ -5,7 +5,7 @@
 
 #include "daymark/device/errors.h"
 #include "daymark/device/library_chips_internal.h"
-#include "daymark/usage/card_sample.h"
+#include "daymark/usage/telemetry/card_sample.h"
 
 namespace daymark::device::internal {
 

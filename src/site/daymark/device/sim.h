@@ -30,8 +30,8 @@ enum class AtEnd { stop, repeat };
 /// Most samples that a replayed recording may hold.
 inline constexpr std::size_t replay_samples_max = 4'000'000;
 
-/// Telemetry (usage/telemetry.h) as if its chips were here: a sample is the last one recorded at or
-/// before now. Chips are numbered in the order of their numbers in the recording.
+/// Telemetry (usage/telemetry/telemetry.h) as if its chips were here: a sample is the last one
+/// recorded at or before now. Chips are numbered in the order of their numbers in the recording.
 /// `clock` must outlive the driver. Errors: those of TelemetryReader, errc::telemetry_order,
 /// errc::telemetry_size, errc::telemetry_empty.
 [[nodiscard]] Result<std::unique_ptr<Driver>> replay_sim(std::istream& telemetry, AtEnd at_end,

@@ -7,7 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/device/errors.h"
-#include "daymark/usage/account.h"
+#include "daymark/usage/account/account.h"
 #include "daymark/usage/errors.h"
 
 namespace daymark::device {

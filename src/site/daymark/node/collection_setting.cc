@@ -1,6 +1,6 @@
 #include "daymark/node/collection_setting.h"
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/cbor/errors.h"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/governor/client.h"
 #include "daymark/usage/billing/collection.h"
 

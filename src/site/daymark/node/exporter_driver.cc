@@ -7,8 +7,8 @@
 
 #include "daymark/base/mutex.h"
 #include "daymark/device/errors.h"
-#include "daymark/net/http_client.h"
-#include "daymark/usage/exporter_page.h"
+#include "daymark/net/http/http_client.h"
+#include "daymark/usage/exporter/exporter_page.h"
 
 namespace daymark::node {
 

@@ -1,5 +1,5 @@
-// A GPU driver that reads from a metrics exporter (usage/exporter_page.h), for hosts that already
-// run one.
+// A GPU driver that reads from a metrics exporter (usage/exporter/exporter_page.h), for hosts that
+// already run one.
 #pragma once
 
 #include <functional>

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "daymark/authority/client.h"
-#include "daymark/authority/gate_status.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/protocol/gate_status.h"
 #include "daymark/base/json_node.h"
 #include "daymark/base/units.h"
 #include "daymark/node/installation/directory.h"

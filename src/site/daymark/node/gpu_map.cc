@@ -5,7 +5,7 @@
 #include "daymark/agent/last_state.h"
 #include "daymark/base/text.h"
 #include "daymark/node/device_address.h"
-#include "daymark/node/installation/gpu_survey.h"
+#include "daymark/node/installation/gpus/gpu_survey.h"
 
 namespace daymark::node {
 

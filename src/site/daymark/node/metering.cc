@@ -1,9 +1,9 @@
 #include <algorithm>
 
-#include "daymark/agent/meter.h"
-#include "daymark/agent/metering_state.h"
-#include "daymark/node/installation/gpu_list.h"
-#include "daymark/node/installation/gpu_survey.h"
+#include "daymark/agent/metering/meter.h"
+#include "daymark/agent/metering/metering_state.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_survey.h"
 #include "daymark/node/job_claims.h"
 #include "daymark/node/metering_internal.h"
 #include "daymark/usage/activity_file.h"

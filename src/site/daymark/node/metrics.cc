@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/agent/metering_state.h"
+#include "daymark/agent/metering/metering_state.h"
 #include "daymark/base/exposition.h"
 
 namespace daymark::node {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/agent/live_meter.h"
+#include "daymark/agent/metering/live_meter.h"
 
 namespace daymark::node {
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
-#include "daymark/authority/sync/client.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/authority/client/sync_client.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 
 namespace daymark::node {
 

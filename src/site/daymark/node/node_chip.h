@@ -6,8 +6,8 @@
 #include <string>
 
 #include "daymark/agent/governor_host.h"
+#include "daymark/agent/metering/usage_recorder.h"
 #include "daymark/agent/round.h"
-#include "daymark/agent/usage_recorder.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/settings.h"
 #include "daymark/usage/record_file.h"

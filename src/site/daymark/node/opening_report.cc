@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/state_files.h"

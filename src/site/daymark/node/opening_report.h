@@ -3,8 +3,8 @@
 
 #include <optional>
 
-#include "daymark/authority/client.h"
-#include "daymark/authority/gate_opening.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/protocol/gate_opening.h"
 #include "daymark/node/installation/directory.h"
 
 namespace daymark::node {

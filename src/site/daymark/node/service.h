@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/agent/live_meter.h"
+#include "daymark/agent/metering/live_meter.h"
 #include "daymark/node/node_chip.h"
 
 namespace daymark::node {

@@ -4,7 +4,7 @@
 
 #include <unistd.h>
 
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/device/isolation/driver_release.h"

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/node/service.h"
 

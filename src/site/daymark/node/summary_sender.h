@@ -4,7 +4,7 @@
 #include <functional>
 #include <map>
 
-#include "daymark/authority/sync/message.h"
+#include "daymark/authority/protocol/sync_message.h"
 #include "daymark/crypto/series_seal.h"
 #include "daymark/governor/client.h"
 #include "daymark/node/summary_files.h"

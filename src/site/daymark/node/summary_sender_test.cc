@@ -4,9 +4,9 @@
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/governor/governor_testing.h"
 #include "daymark/tlog/log_testing.h"
 #include "daymark/usage/record_file.h"

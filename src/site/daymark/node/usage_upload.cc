@@ -1,6 +1,6 @@
 #include "daymark/node/usage_upload.h"
 
-#include "daymark/authority/sync/client.h"
+#include "daymark/authority/client/sync_client.h"
 
 namespace daymark::node {
 

@@ -10,7 +10,7 @@
 #include "daymark/locate/errors.h"
 #include "daymark/locate/probes/results.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/retry.h"
+#include "daymark/net/http/retry.h"
 
 namespace daymark::probes {
 

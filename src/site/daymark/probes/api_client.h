@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "daymark/base/json_node.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/probes/network.h"
 
 namespace daymark::probes {
@@ -15,7 +15,7 @@ class ApiClient {
   /// `scheme` precedes the key in the Authorization header, and must outlive the client.
   ApiClient(NetworkAccess access, std::string_view scheme);
 
-  /// `path` is relative to the base URL. Requests are repeated as net/retry.h describes.
+  /// `path` is relative to the base URL. Requests are repeated as net/http/retry.h describes.
   [[nodiscard]] Outcome<JsonDocument> get(const std::string& path) const;
   [[nodiscard]] Outcome<JsonDocument> post(const std::string& path,
                                            const nlohmann::json& body) const;

@@ -10,7 +10,7 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/crypto/random.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 
 namespace daymark::probes {
 namespace {

@@ -7,7 +7,7 @@
 #include "daymark/locate/probes/dns.h"
 #include "daymark/locate/probes/probes_testing.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/net/udp_internal.h"
 #include "daymark/probes/address.h"
 

@@ -6,7 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/retry.h"
+#include "daymark/net/http/retry.h"
 #include "daymark/os/supervisor/process.h"
 
 namespace daymark::watch {

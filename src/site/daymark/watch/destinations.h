@@ -4,7 +4,7 @@
 #include <string>
 
 #include "daymark/base/time.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/watch/outbox.h"
 
 namespace daymark::watch {

@@ -5,7 +5,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/temporary_directory.h"
-#include "daymark/net/http_testing.h"
+#include "daymark/net/http/http_testing.h"
 
 namespace daymark::watch {
 namespace {

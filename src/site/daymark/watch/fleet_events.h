@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "daymark/authority/client/amendment.h"
-#include "daymark/authority/expiries.h"
+#include "daymark/authority/health/expiries.h"
 #include "daymark/monitor/alarm.h"
 #include "daymark/watch/event.h"
 

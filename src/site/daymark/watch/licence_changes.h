@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/monitor/fleet_view.h"
 #include "daymark/watch/event.h"
 

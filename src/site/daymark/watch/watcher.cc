@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/client.h"
-#include "daymark/authority/expiries.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/health/expiries.h"
 #include "daymark/base/random.h"
 #include "daymark/crypto/signer.h"
 #include "daymark/monitor/log_watcher.h"

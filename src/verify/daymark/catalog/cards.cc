@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/cell_number.h"
+#include "daymark/base/input/cell_number.h"
 #include "daymark/base/text.h"
 
 namespace daymark::catalog {

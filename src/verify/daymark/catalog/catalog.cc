@@ -8,7 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/fold_width.h"
+#include "daymark/base/input/fold_width.h"
 #include "daymark/base/text.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/name_text_internal.h"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "daymark/base/file.h"
-#include "daymark/base/fold_width.h"
+#include "daymark/base/input/fold_width.h"
 #include "daymark/catalog/name_text_internal.h"
 #include "daymark/catalog/row_reader_internal.h"
 

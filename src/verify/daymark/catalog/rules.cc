@@ -10,7 +10,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/base/text.h"
 #include "daymark/catalog/errors.h"
 #include "daymark/catalog/name_text_internal.h"

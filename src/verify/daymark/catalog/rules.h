@@ -51,9 +51,9 @@ struct ExportRule {
   [[nodiscard]] bool is_in_force(std::string_view day) const;
 };
 
-/// Reads a table in the forms of base/named_table.h. Needed are the columns clause, in_force_from
-/// and one threshold. Errors, with line and value: errc::csv_malformed, errc::number_malformed,
-/// errc::catalog_rule, errc::catalog_size.
+/// Reads a table in the forms of base/input/named_table.h. Needed are the columns clause,
+/// in_force_from and one threshold. Errors, with line and value: errc::csv_malformed,
+/// errc::number_malformed, errc::catalog_rule, errc::catalog_size.
 [[nodiscard]] Outcome<std::vector<ExportRule>> parse_rules(std::string_view text,
                                                            const std::string& subject);
 

@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/catalog/errors.h"
 
 namespace daymark::catalog {

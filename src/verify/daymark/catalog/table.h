@@ -1,4 +1,4 @@
-// Tables of the catalogue, in the forms of base/named_table.h.
+// Tables of the catalogue, in the forms of base/input/named_table.h.
 #pragma once
 
 #include <cstddef>

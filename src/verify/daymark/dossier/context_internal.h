@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/dossier/firmware_findings_internal.h"
+#include "daymark/dossier/examine/firmware_findings_internal.h"
 #include "daymark/dossier/subject_internal.h"
 #include "daymark/egress/allow_list.h"
 #include "daymark/evidence/ascend/verify_quote.h"

@@ -7,9 +7,9 @@
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/history_internal.h"
-#include "daymark/dossier/places_internal.h"
-#include "daymark/dossier/stocktakes_internal.h"
+#include "daymark/dossier/examine/history_internal.h"
+#include "daymark/dossier/examine/places_internal.h"
+#include "daymark/dossier/examine/stocktakes_internal.h"
 
 namespace daymark::dossier {
 

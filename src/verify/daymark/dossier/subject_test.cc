@@ -5,7 +5,7 @@
 
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/stocktakes_internal.h"
+#include "daymark/dossier/examine/stocktakes_internal.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/inventory/stocktake/record.h"

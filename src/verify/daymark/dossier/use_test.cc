@@ -5,7 +5,7 @@
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/governor/documents.h"
-#include "daymark/usage/disclosure.h"
+#include "daymark/usage/disclosure/disclosure.h"
 
 namespace daymark::dossier {
 namespace {

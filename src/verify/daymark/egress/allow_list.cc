@@ -6,8 +6,8 @@
 #include <arpa/inet.h>
 #include <fmt/format.h>
 
-#include "daymark/base/encoding.h"
-#include "daymark/base/fold_width.h"
+#include "daymark/base/input/encoding.h"
+#include "daymark/base/input/fold_width.h"
 #include "daymark/base/text.h"
 #include "daymark/egress/errors.h"
 

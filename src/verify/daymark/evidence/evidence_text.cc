@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "daymark/base/utf16.h"
+#include "daymark/base/input/utf16.h"
 #include "daymark/evidence/evidence_text_internal.h"
 
 namespace daymark::evidence {

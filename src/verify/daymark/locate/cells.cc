@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <charconv>
 
-#include "daymark/base/cell_words.h"
+#include "daymark/base/input/cell_words.h"
 #include "daymark/base/text.h"
 #include "daymark/geo/errors.h"
 #include "daymark/locate/cells_internal.h"

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string_view>
 
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/geo/lat_lon.h"
 
 namespace daymark::locate {

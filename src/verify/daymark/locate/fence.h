@@ -33,7 +33,7 @@ struct FenceSite {
   double chips = 1;
 };
 
-/// Tables (base/named_table.h) with the columns id, lat, lon and operator or chips. Errors:
+/// Tables (base/input/named_table.h) with the columns id, lat, lon and operator or chips. Errors:
 /// errc::csv_malformed, errc::place_malformed, errc::locate_node_duplicate,
 /// errc::locate_table_size, errc::locate_table_empty.
 [[nodiscard]] Outcome<std::vector<FenceBeacon>> parse_beacons(std::string_view text,

@@ -38,8 +38,8 @@ inline constexpr double max_rtt_ms = 1e6;
 /// Nodes in the order of their file, each id once.
 class NodeTable {
  public:
-  /// A table (base/named_table.h) with the columns id, lat, lon and perhaps city and country, a
-  /// node a row. Errors, with line, column and value in the detail: errc::csv_malformed,
+  /// A table (base/input/named_table.h) with the columns id, lat, lon and perhaps city and country,
+  /// a node a row. Errors, with line, column and value in the detail: errc::csv_malformed,
   /// errc::place_malformed, errc::locate_node_duplicate, errc::locate_table_size,
   /// errc::locate_table_empty.
   [[nodiscard]] static Outcome<NodeTable> parse(std::string_view text, const std::string& subject);

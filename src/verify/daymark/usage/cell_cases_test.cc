@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
-#include "daymark/base/cell_cases_testing.h"
+#include "daymark/base/input/cell_cases_testing.h"
 #include "daymark/usage/errors.h"
-#include "daymark/usage/reconcile_power.h"
-#include "daymark/usage/telemetry_testing.h"
+#include "daymark/usage/reconcile/reconcile_power.h"
+#include "daymark/usage/telemetry/telemetry_testing.h"
 
 namespace daymark::usage {
 namespace {

@@ -6,10 +6,10 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/ledger/errors.h"
-#include "daymark/usage/accounting_phrases_internal.h"
 #include "daymark/usage/activity_file.h"
-#include "daymark/usage/disclosure_format_internal.h"
+#include "daymark/usage/disclosure/disclosure_format_internal.h"
 #include "daymark/usage/ledger_checkpoints.h"
+#include "daymark/usage/reconcile/accounting_phrases_internal.h"
 #include "daymark/usage/record_file.h"
 
 namespace daymark::usage {

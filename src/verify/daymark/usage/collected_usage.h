@@ -4,9 +4,9 @@
 #include <string>
 #include <vector>
 
-#include "daymark/usage/accounting.h"
-#include "daymark/usage/disclosure_choice.h"
-#include "daymark/usage/reconcile.h"
+#include "daymark/usage/disclosure/disclosure_choice.h"
+#include "daymark/usage/reconcile/accounting.h"
+#include "daymark/usage/reconcile/reconcile.h"
 
 namespace daymark::usage {
 

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/usage/proof_signers.h"
+#include "daymark/usage/disclosure/proof_signers.h"
 
 namespace daymark::usage {
 

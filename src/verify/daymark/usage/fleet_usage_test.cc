@@ -10,7 +10,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/governor/documents.h"
 #include "daymark/usage/accounting_errors.h"
-#include "daymark/usage/disclosure_choice.h"
+#include "daymark/usage/disclosure/disclosure_choice.h"
 
 namespace daymark::usage {
 namespace {

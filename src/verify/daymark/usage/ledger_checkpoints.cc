@@ -9,7 +9,7 @@
 #include "daymark/cbor/layout.h"
 #include "daymark/governor/documents.h"
 #include "daymark/usage/append_internal.h"
-#include "daymark/usage/disclosure_format_internal.h"
+#include "daymark/usage/disclosure/disclosure_format_internal.h"
 
 namespace daymark::usage {
 

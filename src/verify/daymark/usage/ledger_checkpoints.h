@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "daymark/base/failure.h"
-#include "daymark/usage/disclosure.h"
+#include "daymark/usage/disclosure/disclosure.h"
 
 namespace daymark::usage {
 

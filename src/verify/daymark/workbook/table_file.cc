@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/encoding.h"
-#include "daymark/base/encoding_errors.h"
+#include "daymark/base/input/encoding.h"
+#include "daymark/base/input/encoding_errors.h"
+#include "daymark/base/input/utf16.h"
 #include "daymark/base/log.h"
 #include "daymark/base/text.h"
-#include "daymark/base/utf16.h"
 #include "daymark/workbook/sheets.h"
 #include "daymark/workbook/workbook.h"
 

@@ -7,7 +7,7 @@
 #include <gtest/gtest.h>
 #include <unistd.h>
 
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/workbook/errors.h"
 #include "daymark/workbook/sheets.h"
 #include "daymark/workbook/styles_internal.h"

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "daymark/base/errors.h"
-#include "daymark/order/charter_revision.h"
+#include "daymark/order/charter/charter_revision.h"
 #include "daymark/tlog/note_writer.h"
 
 namespace daymark::client {

@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/random.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/signer.h"
-#include "daymark/order/charter_spec.h"
+#include "daymark/order/charter/charter_spec.h"
 #include "daymark/order/order_file.h"
 
 namespace daymark::client {

@@ -5,7 +5,7 @@
 #include "daymark/authority/client/client_testing.h"
 #include "daymark/authority/client/join_requests.h"
 #include "daymark/base/hex.h"
-#include "daymark/order/charter_revision.h"
+#include "daymark/order/charter/charter_revision.h"
 
 namespace daymark::client {
 

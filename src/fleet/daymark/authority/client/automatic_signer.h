@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/signer.h"
 #include "daymark/order/order_file.h"

@@ -4,11 +4,11 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/batch_terms.h"
 #include "daymark/authority/client/enrolled_chips.h"
 #include "daymark/authority/client/findings.h"
 #include "daymark/authority/client/geofence_review.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/batch_terms.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"

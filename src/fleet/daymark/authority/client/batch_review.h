@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/error_table.h"
 #include "daymark/order/finding.h"
 #include "daymark/order/leaf.h"

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <utility>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/log.h"

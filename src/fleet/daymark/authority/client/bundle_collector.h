@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 
 namespace daymark::client {
 

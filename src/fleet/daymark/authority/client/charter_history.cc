@@ -4,7 +4,7 @@
 #include <functional>
 #include <memory>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/proven.h"

@@ -4,7 +4,7 @@
 #include <optional>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::client {

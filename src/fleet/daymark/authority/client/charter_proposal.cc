@@ -1,10 +1,10 @@
 #include "daymark/authority/client/charter_proposal.h"
 
 #include "daymark/authority/client/charter_history.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/time.h"
-#include "daymark/order/check.h"
+#include "daymark/order/charter/check.h"
 
 namespace daymark::client {
 

@@ -8,7 +8,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 
 namespace daymark::client {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/enrolled_chips.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_node.h"

@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/chip_directory.h"
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/gpus/chip_directory.h"
 
 namespace daymark::client {
 

@@ -7,14 +7,14 @@
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/authority/client/drafting.h"
 #include "daymark/authority/client/findings.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_node.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::client {
 

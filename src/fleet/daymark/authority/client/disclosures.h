@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/order/open_content.h"
 
 namespace daymark::client {

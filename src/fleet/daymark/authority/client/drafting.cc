@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/random.h"
 #include "daymark/crypto/signer.h"
 #include "daymark/order/order_file.h"

@@ -4,7 +4,7 @@
 
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/authority/client/enrolled_chips.h"
-#include "daymark/authority/host_claim.h"
+#include "daymark/authority/protocol/host_claim.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/cose.h"

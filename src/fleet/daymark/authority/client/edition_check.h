@@ -1,7 +1,7 @@
 // Whether a fleet's governors are ready for a later edition of the charter.
 #pragma once
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/order/edition.h"
 
 namespace daymark::client {

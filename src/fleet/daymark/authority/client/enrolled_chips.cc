@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/cbor_lists.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/cbor_lists.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"

@@ -4,7 +4,7 @@
 #include <functional>
 #include <set>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/cbor/reader.h"
 
 namespace daymark::client {

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "daymark/authority/client/charter_history.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 
 namespace daymark::client {

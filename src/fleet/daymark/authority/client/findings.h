@@ -1,7 +1,7 @@
 // Fetches a finding from an authority without trusting the authority.
 #pragma once
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/order/finding.h"
 
 namespace daymark::client {

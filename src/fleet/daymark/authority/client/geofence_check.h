@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::client {

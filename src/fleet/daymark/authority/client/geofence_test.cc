@@ -6,7 +6,7 @@
 #include "daymark/authority/client/client_testing.h"
 #include "daymark/authority/client/geofence_check.h"
 #include "daymark/authority/client/geofence_review.h"
-#include "daymark/authority/geofences.h"
+#include "daymark/authority/licences/geofences.h"
 
 namespace daymark::client {
 

@@ -9,9 +9,9 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
+#include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/named.h"
-#include "daymark/order/signer_sets.h"
 
 namespace daymark::client {
 

@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "daymark/authority/proposal.h"
+#include "daymark/authority/protocol/proposal.h"
 
 namespace daymark::client {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/key_login.h"
-#include "daymark/authority/order_check.h"
+#include "daymark/authority/access/key_login.h"
+#include "daymark/authority/orders/order_check.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_internal.h"
 #include "daymark/order/check_order.h"

@@ -10,7 +10,7 @@
 #include "daymark/authority/client/amendment.h"
 #include "daymark/authority/client/drafting.h"
 #include "daymark/authority/client/inbox_item.h"
-#include "daymark/authority/proposal.h"
+#include "daymark/authority/protocol/proposal.h"
 #include "daymark/order/timing.h"
 
 namespace daymark::client {

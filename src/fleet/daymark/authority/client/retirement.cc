@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/join_requests.h"
-#include "daymark/authority/errors.h"
-#include "daymark/authority/proposal.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/protocol/proposal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"

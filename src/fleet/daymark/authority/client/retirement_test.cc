@@ -1,7 +1,7 @@
 #include "daymark/authority/client/retirement.h"
 
 #include "daymark/authority/client/chip_fleet_testing.h"
-#include "daymark/authority/retirements.h"
+#include "daymark/authority/gpus/retirements.h"
 #include "daymark/base/errors.h"
 
 namespace daymark::client {

@@ -5,7 +5,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/logged_order.h"
+#include "daymark/authority/orders/logged_order.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"

@@ -4,7 +4,7 @@
 #include <fstream>
 #include <future>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/staging_directory.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"

@@ -5,7 +5,7 @@
 #include <set>
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/crypto/series_seal.h"
 #include "daymark/usage/billing/host_proofs.h"
 #include "daymark/usage/billing/proof_verifier.h"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "daymark/authority/batch_terms.h"
 #include "daymark/authority/forecast/order_events.h"
+#include "daymark/authority/protocol/batch_terms.h"
 
 namespace daymark::authority::forecast {
 

@@ -6,7 +6,7 @@
 #include <set>
 #include <variant>
 
-#include "daymark/authority/records.h"
+#include "daymark/authority/storage/records.h"
 #include "daymark/entitlement/history.h"
 #include "daymark/order/leaf.h"
 

@@ -4,9 +4,9 @@
 #include <ranges>
 #include <set>
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/forecast/order_events.h"
 #include "daymark/authority/forecast/references.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/time.h"
 
 namespace daymark::authority::forecast {

@@ -7,10 +7,10 @@
 
 #include <vector>
 
-#include "daymark/authority/chip_directory.h"
 #include "daymark/authority/forecast/recent_batches.h"
-#include "daymark/authority/order_desk.h"
-#include "daymark/authority/order_life.h"
+#include "daymark/authority/gpus/chip_directory.h"
+#include "daymark/authority/orders/order_desk.h"
+#include "daymark/authority/orders/order_life.h"
 #include "daymark/entitlement/changes.h"
 #include "daymark/order/finding.h"
 

@@ -4,9 +4,9 @@
 #include <nlohmann/json.hpp>
 #include <sqlite3.h>
 
-#include "daymark/authority/appeal_desk.h"
-#include "daymark/authority/batch_terms.h"
 #include "daymark/authority/chip_testing.h"
+#include "daymark/authority/orders/appeal_desk.h"
+#include "daymark/authority/protocol/batch_terms.h"
 
 namespace daymark::authority::forecast {
 namespace {

@@ -6,7 +6,7 @@
 #include <span>
 #include <vector>
 
-#include "daymark/authority/order_desk.h"
+#include "daymark/authority/orders/order_desk.h"
 
 namespace daymark::authority::forecast {
 

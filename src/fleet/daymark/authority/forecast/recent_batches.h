@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "daymark/authority/forecast/batch_summary.h"
-#include "daymark/authority/leaf_archive.h"
+#include "daymark/authority/licences/leaf_archive.h"
 #include "daymark/base/mutex.h"
 
 namespace daymark::authority::forecast {

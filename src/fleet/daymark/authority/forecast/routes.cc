@@ -2,10 +2,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/forecast/forecast.h"
 #include "daymark/authority/forecast/log_entries.h"
-#include "daymark/authority/routes_chips.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/routes/routes_chips.h"
 #include "daymark/base/hex.h"
 #include "daymark/order/check_order.h"
 

@@ -1,8 +1,8 @@
 // The routes that answer with a forecast.
 #pragma once
 
-#include "daymark/authority/routes.h"
-#include "daymark/authority/views.h"
+#include "daymark/authority/routes/routes.h"
+#include "daymark/authority/routes/views.h"
 
 namespace daymark::authority::forecast {
 

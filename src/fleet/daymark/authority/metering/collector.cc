@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/timer.h"
 #include "daymark/cbor/cose.h"
 

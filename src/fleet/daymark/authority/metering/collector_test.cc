@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/chip_testing.h"
-#include "daymark/authority/grants_testing.h"
+#include "daymark/authority/protocol/grants_testing.h"
 
 namespace daymark::authority::metering {
 namespace {

@@ -1,10 +1,10 @@
 // GET /usage/hours adds up the stored summaries by hour. It needs no usage key.
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/metering/routes.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/paging_internal.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/routes/paging_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/usage/billing/collection.h"
 

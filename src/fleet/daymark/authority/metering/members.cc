@@ -1,7 +1,7 @@
 #include "daymark/authority/metering/members.h"
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/order_check.h"
+#include "daymark/authority/orders/order_check.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/order/named.h"
 
 namespace daymark::authority::metering {

@@ -2,11 +2,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/metering/members.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/paging_internal.h"
-#include "daymark/authority/routes_internal.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/routes/paging_internal.h"
+#include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/ledger/errors.h"

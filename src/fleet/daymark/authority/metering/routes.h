@@ -1,7 +1,7 @@
 // The routes for collected usage and its statements (docs/spec/statements.md).
 #pragma once
 
-#include "daymark/authority/routes.h"
+#include "daymark/authority/routes/routes.h"
 #include "daymark/usage/billing/ledger_head.h"
 
 namespace daymark::authority::metering {

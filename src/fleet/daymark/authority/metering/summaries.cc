@@ -1,6 +1,6 @@
 #include "daymark/authority/metering/summaries.h"
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/ledger/errors.h"
 
 namespace daymark::authority::metering {

@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "daymark/authority/records.h"
+#include "daymark/authority/storage/records.h"
 #include "daymark/usage/billing/ledger_head.h"
 #include "daymark/usage/billing/upload.h"
 

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/error_table.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/net/url.h"
 
 namespace daymark::authority::postgres {

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "daymark/authority/postgres/lease.h"
-#include "daymark/net/http.h"
+#include "daymark/net/http/http.h"
 
 namespace daymark::authority::postgres {
 

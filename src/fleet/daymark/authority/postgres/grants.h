@@ -3,8 +3,8 @@
 
 #include <memory>
 
-#include "daymark/authority/grants.h"
 #include "daymark/authority/postgres/session.h"
+#include "daymark/authority/protocol/grants.h"
 
 namespace daymark::authority::postgres {
 

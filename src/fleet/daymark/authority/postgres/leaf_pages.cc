@@ -1,8 +1,8 @@
 #include <fmt/format.h>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/leaf_nodes.h"
+#include "daymark/authority/licences/leaf_nodes.h"
 #include "daymark/authority/postgres/leaf_pages_internal.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/tlog/tiles.h"
 
 namespace daymark::authority::postgres {

@@ -4,7 +4,7 @@
 
 #include <vector>
 
-#include "daymark/authority/leaf_archive.h"
+#include "daymark/authority/licences/leaf_archive.h"
 #include "daymark/tlog/frontier.h"
 
 namespace daymark::authority::postgres {

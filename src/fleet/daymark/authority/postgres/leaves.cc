@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <deque>
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/postgres/leaf_pages_internal.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/mutex.h"
 #include "daymark/tlog/tiles.h"

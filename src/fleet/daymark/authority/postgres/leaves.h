@@ -4,7 +4,7 @@
 
 #include <memory>
 
-#include "daymark/authority/leaf_archive.h"
+#include "daymark/authority/licences/leaf_archive.h"
 #include "daymark/authority/postgres/session.h"
 
 namespace daymark::authority::postgres {

@@ -1,9 +1,9 @@
-#include "daymark/authority/grants.h"
-#include "daymark/authority/move_end_internal.h"
 #include "daymark/authority/postgres/leaves.h"
 #include "daymark/authority/postgres/log_files.h"
 #include "daymark/authority/postgres/requests.h"
 #include "daymark/authority/postgres/state.h"
+#include "daymark/authority/protocol/grants.h"
+#include "daymark/authority/storage/move_end_internal.h"
 
 namespace daymark::authority {
 

@@ -1,7 +1,7 @@
 #include "daymark/authority/postgres/records.h"
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/record_queries_internal.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/storage/record_queries_internal.h"
 
 namespace daymark::authority::postgres {
 

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "daymark/authority/postgres/session.h"
-#include "daymark/authority/records.h"
+#include "daymark/authority/storage/records.h"
 
 namespace daymark::authority::postgres {
 

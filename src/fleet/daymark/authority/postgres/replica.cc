@@ -4,8 +4,6 @@
 #include <chrono>
 #include <thread>
 
-#include "daymark/authority/error_status.h"
-#include "daymark/authority/errors.h"
 #include "daymark/authority/postgres/forward.h"
 #include "daymark/authority/postgres/grants.h"
 #include "daymark/authority/postgres/leader_internal.h"
@@ -14,6 +12,8 @@
 #include "daymark/authority/postgres/records.h"
 #include "daymark/authority/postgres/requests.h"
 #include "daymark/authority/postgres/state.h"
+#include "daymark/authority/protocol/error_status.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -4,8 +4,8 @@
 #include <functional>
 #include <memory>
 
+#include "daymark/authority/licences/shared_requests.h"
 #include "daymark/authority/postgres/session.h"
-#include "daymark/authority/shared_requests.h"
 
 namespace daymark::authority::postgres {
 

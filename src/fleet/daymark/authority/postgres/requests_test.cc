@@ -6,8 +6,8 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
+#include "daymark/authority/licences/renewal_testing.h"
 #include "daymark/authority/postgres/session_testing.h"
-#include "daymark/authority/renewal_testing.h"
 
 namespace daymark::authority::postgres {
 namespace {

@@ -1,7 +1,7 @@
 #include "daymark/authority/postgres/session.h"
 
-#include "daymark/authority/errors.h"
 #include "daymark/authority/postgres/schema.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/store/errors.h"
 
 namespace daymark::authority::postgres {

@@ -1,6 +1,6 @@
 #include "daymark/authority/postgres/state.h"
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 
 namespace daymark::authority::postgres {
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "daymark/authority/postgres/session.h"
-#include "daymark/authority/residence.h"
+#include "daymark/authority/storage/residence.h"
 
 namespace daymark::authority::postgres {
 

@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/logged_order.h"
+#include "daymark/authority/orders/logged_order.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/finding.h"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/order_desk.h"
+#include "daymark/authority/orders/order_desk.h"
 #include "daymark/authority/restore/log_recovery.h"
 #include "daymark/authority/restore/sealed_entries.h"
 

@@ -9,9 +9,9 @@
 #include <fmt/ranges.h>
 #include <unistd.h>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/residence.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/storage/residence.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/folder_copy.h"

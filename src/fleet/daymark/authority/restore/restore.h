@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/backup.h"
 #include "daymark/authority/restore/record_recovery.h"
+#include "daymark/authority/storage/backup.h"
 #include "daymark/base/time.h"
 
 namespace daymark::authority {

@@ -1,6 +1,6 @@
 #include "daymark/authority/restore/sealed_entries.h"
 
-#include "daymark/authority/logged_order.h"
+#include "daymark/authority/orders/logged_order.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/order/finding.h"

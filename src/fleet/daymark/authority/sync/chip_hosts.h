@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
-#include "daymark/authority/door.h"
-#include "daymark/authority/records.h"
+#include "daymark/authority/access/door.h"
+#include "daymark/authority/storage/records.h"
 
 namespace daymark::authority::sync {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "daymark/authority/cbor_lists.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/routes_internal.h"
+#include "daymark/authority/protocol/cbor_lists.h"
+#include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"

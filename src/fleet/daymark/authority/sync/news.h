@@ -5,7 +5,7 @@
 #include <unordered_map>
 
 #include "daymark/authority/authority.h"
-#include "daymark/authority/sync/message.h"
+#include "daymark/authority/protocol/sync_message.h"
 
 namespace daymark::authority::sync {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "daymark/authority/sync/message.h"
+#include "daymark/authority/protocol/sync_message.h"
 #include "daymark/base/units.h"
 
 namespace daymark::authority::sync {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/error_status.h"
+#include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/retry_loop.h"
-#include "daymark/authority/routes_internal.h"
+#include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/sync/news.h"
 #include "daymark/authority/sync/return_surge.h"
 #include "daymark/authority/sync/writer.h"

@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "daymark/authority/authority.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 
 namespace daymark::authority::sync {
 

@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <ranges>
 
-#include "daymark/authority/chip_directory.h"
-#include "daymark/authority/error_status.h"
-#include "daymark/authority/host_claim.h"
+#include "daymark/authority/gpus/chip_directory.h"
+#include "daymark/authority/gpus/ranging_receipts.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/order_check.h"
-#include "daymark/authority/order_streams.h"
-#include "daymark/authority/ranging_receipts.h"
+#include "daymark/authority/orders/order_check.h"
+#include "daymark/authority/orders/order_streams.h"
+#include "daymark/authority/protocol/error_status.h"
+#include "daymark/authority/protocol/host_claim.h"
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"

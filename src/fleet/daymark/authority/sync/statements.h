@@ -1,10 +1,10 @@
 // Verifies and stores what hosts hand in, many statements at a time.
 #pragma once
 
-#include "daymark/authority/charter_chain.h"
-#include "daymark/authority/door.h"
-#include "daymark/authority/renewal_desk.h"
-#include "daymark/authority/sync/message.h"
+#include "daymark/authority/access/door.h"
+#include "daymark/authority/licences/renewal_desk.h"
+#include "daymark/authority/orders/charter_chain.h"
+#include "daymark/authority/protocol/sync_message.h"
 
 namespace daymark::authority::sync {
 

@@ -3,14 +3,14 @@
 
 #include <sys/wait.h>
 
-#include "daymark/authority/batch_pruning.h"
-#include "daymark/authority/cbor_lists.h"
 #include "daymark/authority/chip_testing.h"
-#include "daymark/authority/host_claim.h"
+#include "daymark/authority/client/sync_client.h"
+#include "daymark/authority/gpus/ranging_receipts.h"
+#include "daymark/authority/licences/batch_pruning.h"
 #include "daymark/authority/postgres/session_testing.h"
-#include "daymark/authority/ranging_receipts.h"
+#include "daymark/authority/protocol/cbor_lists.h"
+#include "daymark/authority/protocol/host_claim.h"
 #include "daymark/authority/services_testing.h"
-#include "daymark/authority/sync/client.h"
 #include "daymark/authority/sync/server.h"
 #include "daymark/authority/sync/statements_testing.h"
 #include "daymark/base/file.h"

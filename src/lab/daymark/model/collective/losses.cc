@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/model/collective/losses_table_internal.h"
 
 namespace daymark::collective {

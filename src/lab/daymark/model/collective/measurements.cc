@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/model/collective/calibration.h"
 #include "daymark/model/collective/errors.h"
 #include "daymark/model/collective/model_internal.h"

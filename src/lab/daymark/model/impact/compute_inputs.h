@@ -5,7 +5,7 @@
 
 #include "daymark/catalog/catalog.h"
 #include "daymark/model/impact/compute_bound.h"
-#include "daymark/usage/account.h"
+#include "daymark/usage/account/account.h"
 
 namespace daymark::impact {
 

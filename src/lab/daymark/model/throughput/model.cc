@@ -5,7 +5,7 @@
 #include <limits>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/base/text.h"
 #include "daymark/model/throughput/errors.h"
 #include "daymark/model/throughput/range_internal.h"

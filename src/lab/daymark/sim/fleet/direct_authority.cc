@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 
 namespace daymark::sim {
 

@@ -5,9 +5,9 @@
 #include <memory>
 #include <string_view>
 
-#include "daymark/authority/batch_desk.h"
-#include "daymark/authority/order_desk.h"
-#include "daymark/authority/renewal_desk.h"
+#include "daymark/authority/licences/batch_desk.h"
+#include "daymark/authority/licences/renewal_desk.h"
+#include "daymark/authority/orders/order_desk.h"
 #include "daymark/sim/fleet/fleet_parties.h"
 
 namespace daymark::sim {

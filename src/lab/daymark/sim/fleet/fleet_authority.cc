@@ -3,7 +3,7 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/base/errors.h"
 #include "daymark/lanes/verifier.h"
 #include "daymark/tlog/log_disk.h"

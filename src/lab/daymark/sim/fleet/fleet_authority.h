@@ -7,10 +7,10 @@
 #include <thread>
 
 #include "daymark/authority/authority.h"
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/authority/follower.h"
 #include "daymark/base/file_calls.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/sim/fleet/stepped_clock.h"
 
 namespace daymark::sim {

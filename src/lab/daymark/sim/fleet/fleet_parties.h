@@ -11,10 +11,10 @@
 #include <string_view>
 #include <vector>
 
-#include "daymark/authority/publisher.h"
+#include "daymark/authority/orders/publisher.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/governor/client.h"
-#include "daymark/order/charter_spec.h"
+#include "daymark/order/charter/charter_spec.h"
 #include "daymark/order/draft.h"
 #include "daymark/sim/fleet/fleet_chip.h"
 #include "daymark/sim/fleet/fleet_witness.h"

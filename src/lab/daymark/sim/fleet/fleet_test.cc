@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/sim/fleet/direct_authority.h"

@@ -16,9 +16,9 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/several_authorities.h"
+#include "daymark/authority/client/several_authorities.h"
 #include "daymark/crypto/key_file.h"
-#include "daymark/order/charter_spec.h"
+#include "daymark/order/charter/charter_spec.h"
 #include "daymark/order/order_file.h"
 #include "daymark/sim/fleet/fleet_authority.h"
 #include "daymark/sim/fleet/fleet_chip.h"

@@ -5,7 +5,7 @@
 #include <memory>
 #include <vector>
 
-#include "daymark/authority/leaf_archive.h"
+#include "daymark/authority/licences/leaf_archive.h"
 #include "daymark/tlog/tree.h"
 
 namespace daymark::twin {

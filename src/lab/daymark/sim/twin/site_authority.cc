@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/errors.h"
-#include "daymark/authority/sqlite_records.h"
+#include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/net/errors.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/sim/fleet/direct_authority.h"

@@ -8,10 +8,10 @@
 #include <string>
 #include <vector>
 
-#include "daymark/authority/batch_desk.h"
-#include "daymark/authority/order_desk.h"
-#include "daymark/authority/renewal_desk.h"
-#include "daymark/order/charter_spec.h"
+#include "daymark/authority/licences/batch_desk.h"
+#include "daymark/authority/licences/renewal_desk.h"
+#include "daymark/authority/orders/order_desk.h"
+#include "daymark/order/charter/charter_spec.h"
 #include "daymark/sim/fleet/stepped_clock.h"
 #include "daymark/sim/twin/memory_batches.h"
 #include "daymark/sim/twin/timeline.h"

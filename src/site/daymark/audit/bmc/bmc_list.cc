@@ -8,12 +8,12 @@
 
 #include "daymark/audit/bmc/errors.h"
 #include "daymark/audit/inspection/host_answer.h"
-#include "daymark/base/encoding.h"
-#include "daymark/base/fold_width.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/encoding.h"
+#include "daymark/base/input/fold_width.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/base/text.h"
-#include "daymark/net/proxy.h"
+#include "daymark/net/http/proxy.h"
 
 namespace daymark::bmc {
 

@@ -11,7 +11,7 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/retry.h"
+#include "daymark/net/http/retry.h"
 
 namespace daymark::bmc {
 

@@ -11,7 +11,7 @@
 
 #include "daymark/audit/bmc/bmc_list.h"
 #include "daymark/base/time.h"
-#include "daymark/net/http_connection.h"
+#include "daymark/net/http/http_connection.h"
 
 namespace daymark::bmc {
 

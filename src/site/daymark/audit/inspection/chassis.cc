@@ -2,7 +2,7 @@
 
 #include <fstream>
 
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/challenge.h"
 

@@ -5,7 +5,7 @@
 #include "daymark/audit/inspection/host_answer.h"
 #include "daymark/device/pci_bus.h"
 #include "daymark/inventory/stocktake/image/format.h"
-#include "daymark/net/http.h"
+#include "daymark/net/http/http.h"
 #include "daymark/tpm/tpm.h"
 
 namespace daymark::inspection {

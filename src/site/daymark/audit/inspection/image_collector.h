@@ -10,7 +10,7 @@
 #include "daymark/evidence/tpm/tpm_activation.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/image/format.h"
-#include "daymark/net/http.h"
+#include "daymark/net/http/http.h"
 
 namespace daymark::inspection {
 

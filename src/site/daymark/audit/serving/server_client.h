@@ -7,7 +7,7 @@
 #include <nlohmann/json_fwd.hpp>
 
 #include "daymark/base/failure.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 
 namespace daymark::serving {
 

@@ -8,7 +8,7 @@
 #include <optional>
 #include <string>
 
-#include "daymark/authority/rate_limiter.h"
+#include "daymark/authority/access/rate_limiter.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/ids.h"
 #include "daymark/gate/cluster/shares.h"

@@ -12,7 +12,7 @@
 #include "daymark/cluster/errors.h"
 #include "daymark/gate/cluster/quota_check.h"
 #include "daymark/gate/cluster/quota_settings.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/job_names.h"
 #include "daymark/node/opening_report.h"

@@ -7,7 +7,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/proxy.h"
+#include "daymark/net/http/proxy.h"
 #include "daymark/net/unix_socket.h"
 #include "daymark/net/url.h"
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "daymark/gate/cluster/quota_protocol.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 
 namespace daymark::cluster {
 

@@ -4,17 +4,17 @@
 #include <optional>
 #include <thread>
 
-#include "daymark/authority/door.h"
-#include "daymark/authority/error_status.h"
-#include "daymark/authority/errors.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/door.h"
+#include "daymark/authority/access/grant_folder.h"
+#include "daymark/authority/protocol/error_status.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/cluster/request_handler.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 #include "daymark/net/signals.h"
 #include "daymark/net/unix_socket.h"
 

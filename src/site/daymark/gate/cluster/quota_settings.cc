@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json_node.h"

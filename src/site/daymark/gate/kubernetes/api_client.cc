@@ -6,7 +6,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/admission_errors.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 
 namespace daymark::kubernetes {
 

@@ -8,7 +8,7 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
-#include "daymark/net/http.h"
+#include "daymark/net/http/http.h"
 
 namespace daymark::kubernetes {
 

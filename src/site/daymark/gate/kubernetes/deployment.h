@@ -6,7 +6,7 @@
 #include <string>
 
 #include "daymark/gate/kubernetes/api_client.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 
 namespace daymark::kubernetes {
 

@@ -8,7 +8,7 @@
 #include <stop_token>
 #include <string>
 
-#include "daymark/authority/licence_limits.h"
+#include "daymark/authority/licences/licence_limits.h"
 #include "daymark/gate/cluster/quota_service.h"
 #include "daymark/gate/job_request.h"
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "daymark/agent/transport.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json_node.h"
 #include "daymark/gate/admission_errors.h"

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "daymark/gate/kubernetes/admission_review.h"
-#include "daymark/net/http_server.h"
+#include "daymark/net/http/http_server.h"
 
 namespace daymark::kubernetes {
 

@@ -2,7 +2,7 @@
 // it to each GPU's ledger and reports it to the authority.
 #pragma once
 
-#include "daymark/authority/gate_opening.h"
+#include "daymark/authority/protocol/gate_opening.h"
 #include "daymark/base/random.h"
 #include "daymark/node/installation/directory.h"
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 
 namespace daymark::unseal {
 

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/error_status.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/error_status.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 

@@ -4,8 +4,8 @@
 #include <functional>
 #include <string>
 
-#include "daymark/authority/door.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/door.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/sealing/release_service.h"
 
 namespace daymark::unseal {

@@ -8,7 +8,7 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/serving_testing.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

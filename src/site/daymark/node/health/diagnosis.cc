@@ -6,7 +6,7 @@
 #include <map>
 
 #include "daymark/agent/words.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/text.h"
 #include "daymark/node/health/hardware_checks_internal.h"
 #include "daymark/node/health/phrases_internal.h"

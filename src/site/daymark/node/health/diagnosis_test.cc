@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/device/errors.h"
 #include "daymark/net/errors.h"
 #include "daymark/node/health/monitor.h"

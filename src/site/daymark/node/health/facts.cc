@@ -8,7 +8,7 @@
 #include <sstream>
 
 #include "daymark/agent/last_state.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
 #include "daymark/net/errors.h"
@@ -16,11 +16,11 @@
 #include "daymark/node/health/facts_internal.h"
 #include "daymark/node/health/phrases_internal.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
+#include "daymark/node/installation/gpus/missed_gpus.h"
 #include "daymark/node/installation/host_options.h"
-#include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/logs.h"
-#include "daymark/node/installation/missed_gpus.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/trust.h"
 #include "daymark/node/opening_report.h"

@@ -8,9 +8,9 @@
 #include <vector>
 
 #include "daymark/agent/agent.h"
-#include "daymark/authority/expiries.h"
-#include "daymark/authority/gate_opening.h"
-#include "daymark/authority/problems.h"
+#include "daymark/authority/health/expiries.h"
+#include "daymark/authority/health/problems.h"
+#include "daymark/authority/protocol/gate_opening.h"
 #include "daymark/node/health/gate_facts.h"
 #include "daymark/node/health/probes.h"
 #include "daymark/node/health/problem.h"

@@ -5,7 +5,7 @@
 #include "daymark/crypto/key_file.h"
 #include "daymark/node/health/facts_internal.h"
 #include "daymark/node/installation/enforcement.h"
-#include "daymark/node/installation/local_roles.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 

@@ -2,8 +2,8 @@
 
 #include <future>
 
-#include "daymark/authority/answers.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/protocol/answers.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json_internal.h"

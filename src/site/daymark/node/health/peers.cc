@@ -8,7 +8,7 @@
 #include "daymark/base/json_internal.h"
 #include "daymark/base/text.h"
 #include "daymark/node/health/facts_internal.h"
-#include "daymark/node/installation/local_roles.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/setup.h"
 
 namespace daymark::health {

@@ -13,7 +13,7 @@
 #include "daymark/net/descriptor.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/udp_connected.h"
-#include "daymark/node/installation/gpu_survey.h"
+#include "daymark/node/installation/gpus/gpu_survey.h"
 #include "daymark/node/installation/ports.h"
 #include "daymark/ranging/packet.h"
 

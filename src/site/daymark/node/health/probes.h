@@ -14,7 +14,7 @@
 #include "daymark/device/pci_bus.h"
 #include "daymark/device/vendors.h"
 #include "daymark/governor/client.h"
-#include "daymark/net/http_client.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/node/health/device_files.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/settings.h"

@@ -6,7 +6,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

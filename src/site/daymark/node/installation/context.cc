@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <unistd.h>
 
-#include "daymark/authority/chip_directory.h"
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json_node.h"
 #include "daymark/node/installation/host_report.h"

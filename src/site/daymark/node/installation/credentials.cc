@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/file.h"
 #include "daymark/node/installation/setup.h"
 

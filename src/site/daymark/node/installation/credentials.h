@@ -1,7 +1,7 @@
 // Credentials for an installation's own clients.
 #pragma once
 
-#include "daymark/authority/roles.h"
+#include "daymark/authority/protocol/roles.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/random.h"
 #include "daymark/base/units.h"

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/authority/batch_terms.h"
+#include "daymark/authority/protocol/batch_terms.h"
 #include "daymark/base/file.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"

@@ -14,16 +14,16 @@
 #include "daymark/node/installation/certificate.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpu_discovery.h"
-#include "daymark/node/installation/gpu_update.h"
+#include "daymark/node/installation/gpus/gpu_update.h"
 #include "daymark/node/installation/joining.h"
-#include "daymark/node/installation/local_roles.h"
 #include "daymark/node/installation/phrases_internal.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/trust.h"
 #include "daymark/node/installation/uninstall.h"
+#include "daymark/order/charter/outside_control.h"
 #include "daymark/order/charter_arithmetic.h"
-#include "daymark/order/outside_control.h"
 
 namespace daymark::installation {
 

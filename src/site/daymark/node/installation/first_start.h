@@ -10,7 +10,7 @@
 #include "daymark/base/random.h"
 #include "daymark/base/units.h"
 #include "daymark/node/installation/directory.h"
-#include "daymark/node/installation/gpu_survey.h"
+#include "daymark/node/installation/gpus/gpu_survey.h"
 #include "daymark/node/installation/settings.h"
 
 namespace daymark::installation {

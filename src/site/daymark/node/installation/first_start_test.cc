@@ -9,7 +9,7 @@
 #include "daymark/crypto/random.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/join_token.h"
-#include "daymark/node/installation/local_roles.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/tlog/log_testing.h"
 

@@ -8,8 +8,8 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/time.h"
-#include "daymark/node/installation/gpu_update.h"
-#include "daymark/usage/account.h"
+#include "daymark/node/installation/gpus/gpu_update.h"
+#include "daymark/usage/account/account.h"
 
 namespace daymark::installation {
 

@@ -2,8 +2,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "daymark/authority/client.h"
-#include "daymark/authority/errors.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/json_node.h"
 
 namespace daymark::installation {

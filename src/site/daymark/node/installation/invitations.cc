@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/access/grant_store.h"
 #include "daymark/authority/authority.h"
-#include "daymark/authority/grant_store.h"
 #include "daymark/base/hex.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/credentials.h"

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/tlog/log_testing.h"

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/client.h"
-#include "daymark/authority/errors.h"
-#include "daymark/authority/grant_folder.h"
+#include "daymark/authority/access/grant_folder.h"
+#include "daymark/authority/client/client.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

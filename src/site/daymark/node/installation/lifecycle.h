@@ -3,7 +3,7 @@
 
 #include <functional>
 
-#include "daymark/authority/problems.h"
+#include "daymark/authority/health/problems.h"
 #include "daymark/base/loop_pacer.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"

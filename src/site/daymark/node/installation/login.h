@@ -4,7 +4,7 @@
 #include <functional>
 #include <string>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/failure.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/directory.h"

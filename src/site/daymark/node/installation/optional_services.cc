@@ -7,7 +7,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/base/time.h"
-#include "daymark/node/installation/local_roles.h"
+#include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/tlog/note_writer.h"
 

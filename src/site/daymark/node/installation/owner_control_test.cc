@@ -4,10 +4,10 @@
 #include <gtest/gtest.h>
 
 #include "daymark/governor/governor_testing.h"
-#include "daymark/order/charter_revision.h"
-#include "daymark/order/check.h"
-#include "daymark/order/outside_control.h"
-#include "daymark/order/owner_profile.h"
+#include "daymark/order/charter/charter_revision.h"
+#include "daymark/order/charter/check.h"
+#include "daymark/order/charter/outside_control.h"
+#include "daymark/order/charter/owner_profile.h"
 
 namespace daymark::order {
 

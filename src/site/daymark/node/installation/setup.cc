@@ -8,7 +8,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/charter_renewal.h"
+#include "daymark/authority/orders/charter_renewal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -17,9 +17,9 @@
 #include "daymark/node/installation/certificate.h"
 #include "daymark/node/installation/trust.h"
 #include "daymark/node/installation/usage_collection.h"
+#include "daymark/order/charter/charter_spec.h"
+#include "daymark/order/charter/owner_profile.h"
 #include "daymark/order/charter_arithmetic.h"
-#include "daymark/order/charter_spec.h"
-#include "daymark/order/owner_profile.h"
 #include "daymark/tlog/note_writer.h"
 
 namespace daymark::installation {

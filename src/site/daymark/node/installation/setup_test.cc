@@ -8,7 +8,7 @@
 #include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
-#include "daymark/order/check.h"
+#include "daymark/order/charter/check.h"
 #include "daymark/tlog/log_testing.h"
 
 namespace daymark::installation {

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "daymark/authority/tls_key.h"
+#include "daymark/authority/protocol/tls_key.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/temporary_directory.h"

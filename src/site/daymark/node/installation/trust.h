@@ -11,7 +11,7 @@
 
 namespace daymark::installation {
 
-/// A trust by pins follows the authority when it replaces its key (authority/tls_key.h).
+/// A trust by pins follows the authority when it replaces its key (authority/protocol/tls_key.h).
 [[nodiscard]] net::TlsTrust trust_of(const Context& context);
 [[nodiscard]] net::TlsTrust trust_of(const Directory& directory, const Settings& settings);
 

@@ -12,7 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
-#include "daymark/node/installation/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/tlog/log_disk.h"

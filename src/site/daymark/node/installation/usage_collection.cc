@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "daymark/authority/client.h"
+#include "daymark/authority/client/client.h"
 #include "daymark/base/file.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/node/installation/trust.h"

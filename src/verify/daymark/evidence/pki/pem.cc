@@ -3,7 +3,7 @@
 #include <string>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/evidence/errors.h"
 
 namespace daymark::evidence {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "daymark/base/input/utf16.h"
 #include "daymark/base/json_internal.h"
-#include "daymark/base/utf16.h"
 
 namespace daymark::evidence {
 

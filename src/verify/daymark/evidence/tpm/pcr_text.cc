@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tpm/pcr_values_internal.h"

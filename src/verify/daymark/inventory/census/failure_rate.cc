@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/inventory/list/errors.h"
 
 namespace daymark::census {

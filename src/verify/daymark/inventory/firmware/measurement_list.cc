@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/encoding.h"
+#include "daymark/base/input/encoding.h"
 #include "daymark/base/json_node.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/firmware/errors.h"

@@ -4,9 +4,9 @@
 #include <ranges>
 #include <unordered_map>
 
-#include "daymark/base/fold_width.h"
+#include "daymark/base/input/fold_width.h"
+#include "daymark/base/input/unicode_nfc.h"
 #include "daymark/base/text.h"
-#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/model_words_internal.h"
 
 namespace daymark::census::internal {

@@ -5,9 +5,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/encoding.h"
+#include "daymark/base/input/encoding.h"
+#include "daymark/base/input/unicode_nfc.h"
 #include "daymark/base/text.h"
-#include "daymark/base/unicode_nfc.h"
 #include "daymark/catalog/cards.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/phrases_internal.h"

@@ -9,12 +9,12 @@
 #include <string_view>
 #include <vector>
 
-#include "daymark/base/cell_time.h"
 #include "daymark/base/failure.h"
-#include "daymark/base/input_summary.h"
+#include "daymark/base/input/cell_time.h"
+#include "daymark/base/input/input_summary.h"
 #include "daymark/inventory/list/list.h"
 #include "daymark/inventory/list/netbox_pages.h"
-#include "daymark/inventory/list/table_mapping.h"
+#include "daymark/inventory/list/table/table_mapping.h"
 
 namespace daymark::census {
 

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/host_list.h"
+#include "daymark/base/input/host_list.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/readers_internal.h"

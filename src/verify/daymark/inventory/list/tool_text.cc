@@ -2,7 +2,7 @@
 #include <array>
 #include <charconv>
 
-#include "daymark/base/fold_width.h"
+#include "daymark/base/input/fold_width.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 

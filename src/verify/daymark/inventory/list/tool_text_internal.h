@@ -7,7 +7,7 @@
 #include <string_view>
 #include <vector>
 
-#include "daymark/base/input_summary.h"
+#include "daymark/base/input/input_summary.h"
 
 namespace daymark::census::internal {
 

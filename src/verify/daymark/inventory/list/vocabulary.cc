@@ -7,11 +7,11 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/cell_number.h"
-#include "daymark/base/cell_words.h"
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/cell_number.h"
+#include "daymark/base/input/cell_words.h"
+#include "daymark/base/input/table_reader.h"
+#include "daymark/base/input/unicode_nfc.h"
 #include "daymark/base/text.h"
-#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/list/list.h"
 #include "daymark/inventory/list/model_kind.h"
 #include "daymark/inventory/list/model_names_internal.h"

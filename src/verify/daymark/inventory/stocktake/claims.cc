@@ -5,8 +5,8 @@
 
 #include <fmt/format.h>
 
-#include "daymark/inventory/stocktake/answer_timing.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
+#include "daymark/inventory/stocktake/compare/answer_timing.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/image/machines.h"

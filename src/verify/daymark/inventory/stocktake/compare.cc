@@ -9,7 +9,7 @@
 
 #include "daymark/inventory/stocktake/claims.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
-#include "daymark/inventory/stocktake/compare_list_internal.h"
+#include "daymark/inventory/stocktake/compare/compare_list_internal.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/machines.h"

@@ -8,7 +8,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/list/list_input.h"
-#include "daymark/inventory/stocktake/check_answer_internal.h"
+#include "daymark/inventory/stocktake/compare/check_answer_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/format.h"
 

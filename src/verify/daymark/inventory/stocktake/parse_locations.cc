@@ -6,7 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/table_reader.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/geo/lat_lon.h"
 

@@ -4,7 +4,7 @@
 #include <set>
 #include <tuple>
 
-#include "daymark/inventory/stocktake/answer_timing.h"
+#include "daymark/inventory/stocktake/compare/answer_timing.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
 #include "daymark/inventory/stocktake/place_summary_internal.h"

@@ -1,7 +1,7 @@
 #include <array>
 
+#include "daymark/base/input/unicode_nfc.h"
 #include "daymark/base/text.h"
-#include "daymark/base/unicode_nfc.h"
 #include "daymark/inventory/stocktake/challenge.h"
 
 namespace daymark::stocktake {

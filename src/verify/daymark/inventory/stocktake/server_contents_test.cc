@@ -4,8 +4,8 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/inventory/stocktake/answer_timing.h"
 #include "daymark/inventory/stocktake/claims.h"
+#include "daymark/inventory/stocktake/compare/answer_timing.h"
 #include "daymark/inventory/stocktake/image/machines.h"
 
 namespace daymark::stocktake {

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/base/encoding.h"
+#include "daymark/base/input/encoding.h"
 #include "daymark/base/text.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/matrix.h"

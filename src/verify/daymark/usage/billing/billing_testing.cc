@@ -11,7 +11,7 @@
 #include "daymark/order/voucher.h"
 #include "daymark/usage/billing/commitment.h"
 #include "daymark/usage/billing/proof_writer.h"
-#include "daymark/usage/disclosure_format_internal.h"
+#include "daymark/usage/disclosure/disclosure_format_internal.h"
 
 namespace daymark::billing::testing {
 

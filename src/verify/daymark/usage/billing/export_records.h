@@ -2,7 +2,7 @@
 #pragma once
 
 #include "daymark/usage/billing/ledger_head.h"
-#include "daymark/usage/disclosure.h"
+#include "daymark/usage/disclosure/disclosure.h"
 
 namespace daymark::billing {
 

@@ -2,7 +2,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/usage/accounting_errors.h"
-#include "daymark/usage/disclosure_excerpt.h"
+#include "daymark/usage/disclosure/disclosure_excerpt.h"
 
 namespace daymark::billing {
 

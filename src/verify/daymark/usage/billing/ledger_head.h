@@ -14,8 +14,9 @@ namespace daymark::billing {
 
 inline constexpr std::size_t scope_size_max = std::size_t{1} << 20U;
 
-/// A stretch of one GPU's ledger that is taken from a host's usage proof (usage/disclosure.h). It
-/// counts only after the last time that the GPU's summaries have.
+/// A stretch of one GPU's ledger that is taken from a host's usage proof
+/// (usage/disclosure/disclosure.h). It counts only after the last time that the GPU's summaries
+/// have.
 struct Export {
   ChipId chip;
   TimeRange time;                  ///< The proof shows every record of this time.

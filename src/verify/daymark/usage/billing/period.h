@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "daymark/base/cell_time.h"
 #include "daymark/base/failure.h"
+#include "daymark/base/input/cell_time.h"
 #include "daymark/usage/billing/summary.h"
 
 namespace daymark::billing {

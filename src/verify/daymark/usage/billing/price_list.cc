@@ -6,9 +6,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/encoding.h"
-#include "daymark/base/fold_width.h"
-#include "daymark/base/named_table.h"
+#include "daymark/base/input/encoding.h"
+#include "daymark/base/input/fold_width.h"
+#include "daymark/base/input/named_table.h"
 #include "daymark/base/text.h"
 #include "daymark/usage/accounting_errors.h"
 

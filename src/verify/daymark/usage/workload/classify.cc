@@ -4,7 +4,7 @@
 #include <map>
 
 #include "daymark/usage/errors.h"
-#include "daymark/usage/recording_file.h"
+#include "daymark/usage/telemetry/recording_file.h"
 #include "daymark/usage/workload/chip_record_internal.h"
 
 namespace daymark::workload {

@@ -5,7 +5,7 @@
 #include <optional>
 #include <vector>
 
-#include "daymark/usage/telemetry.h"
+#include "daymark/usage/telemetry/telemetry.h"
 
 namespace daymark::workload {
 

@@ -8,13 +8,13 @@
 #include <fmt/ranges.h>
 #include <nlohmann/json.hpp>
 
-#include "daymark/base/cell_number.h"
-#include "daymark/base/cell_words.h"
+#include "daymark/base/input/cell_number.h"
+#include "daymark/base/input/cell_words.h"
+#include "daymark/base/input/table_reader.h"
 #include "daymark/base/json_node.h"
-#include "daymark/base/table_reader.h"
 #include "daymark/base/text.h"
 #include "daymark/device/matching.h"
-#include "daymark/usage/telemetry_values_internal.h"
+#include "daymark/usage/telemetry/telemetry_values_internal.h"
 
 namespace daymark::health {
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <tuple>
 
-#include "daymark/inventory/stocktake/check_answer_internal.h"
 #include "daymark/inventory/stocktake/claims.h"
+#include "daymark/inventory/stocktake/compare/check_answer_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/server_rows.h"

@@ -1,0 +1,43 @@
+// Reads and verifies the beacon receipts that hosts hand in.
+#pragma once
+
+#include <map>
+#include <vector>
+
+#include "daymark/authority/gpus/signature_group.h"
+#include "daymark/authority/orders/charter_chain.h"
+#include "daymark/ranging/receipt.h"
+
+namespace daymark::authority {
+
+/// Views the list that it came from.
+struct RangingReceipt {
+  KeyId beacon{};
+  UnixMillis time;
+  ByteView bytes;
+};
+
+/// A CBOR array of at most 16 receipts. Errors: errc::cbor_*, those of parse_receipt.
+[[nodiscard]] Result<std::vector<RangingReceipt>> read_ranging(ByteView list);
+
+/// Knows the beacons of all of a fleet's charters. Not thread-safe.
+class RangingVerifier {
+ public:
+  /// `charters` must outlive the verifier.
+  explicit RangingVerifier(const CharterChain& charters);
+
+  /// Errors: those of verify_receipt.
+  [[nodiscard]] Result<void> verify(ByteView message, const crypto::PublicKey& chip) const;
+
+  /// Checks all but the signature, which it adds to `signatures`. Returns its index there.
+  [[nodiscard]] Result<std::size_t> check(ByteView message, const crypto::PublicKey& chip,
+                                          SignatureGroup& signatures) const;
+
+ private:
+  [[nodiscard]] Result<ranging::ReceiptExpectation> expect(ByteView message,
+                                                           const crypto::PublicKey& chip) const;
+
+  std::map<KeyId, order::BeaconEntry> beacons_;
+};
+
+}  // namespace daymark::authority

@@ -1,0 +1,76 @@
+// The orders that restrict or free, in memory: which of them count for a chip (PROTOCOL §2.2).
+#pragma once
+
+#include <map>
+#include <optional>
+#include <span>
+#include <vector>
+
+#include "daymark/authority/storage/records.h"
+#include "daymark/order/latest.h"
+
+namespace daymark::authority {
+
+/// What is kept of an order that binds somebody.
+struct BindingOrder {
+  Digest hash{};
+  order::OrderKind kind = order::OrderKind::suspend;
+  std::optional<order::OrderPlace> place;  ///< none: a transfer, a release or a restoration
+  UnixMillis issued;
+  UnixMillis binds_at;
+  LogPlace logged = unlogged;
+  UnixMillis until = {};  // NOLINT(readability-redundant-member-init)
+  Digest charter = {};    ///< the one that it names; by default the key under which it is put
+};
+
+/// Orders by charter, for the fleet and for each chip that is named. Charters that inherit each
+/// other's restrictions share the key lineage_of. Not thread-safe.
+class OrderIndex {
+ public:
+  /// Takes in a lawful order under `charter`; no chips: the fleet's. The same order again takes the
+  /// place of what was known of it.
+  void put(const Digest& charter, const BindingOrder& order, std::span<const ChipId> chips);
+
+  /// What a chip under this charter has to know whatever it took before, in the order of the log:
+  /// of each place the latest issued; the policy and the firmware that hold until the latest binds;
+  /// each confirmation since the last suspension; transfers and releases that name the chip.
+  [[nodiscard]] std::vector<BindingOrder> counting(const Digest& charter, const ChipId& chip) const;
+
+  /// The same for the fleet alone, or for one chip apart.
+  [[nodiscard]] std::vector<BindingOrder> counting_apart(const Digest& charter,
+                                                         const std::optional<ChipId>& chip) const;
+
+  /// The chips that any order names.
+  [[nodiscard]] std::vector<ChipId> named(const Digest& charter) const;
+
+  /// Issue times of the latest public orders for the fleet, or for one chip apart.
+  [[nodiscard]] order::IssueTimes issue_times(const Digest& charter,
+                                              const std::optional<ChipId>& chip) const;
+
+  /// The same for only those orders of a lineage that name `charter`.
+  [[nodiscard]] order::IssueTimes issue_times_under(const Digest& lineage, const Digest& charter,
+                                                    const std::optional<ChipId>& chip) const;
+
+  /// The newest issue time of all orders under this charter; 0 where there is none.
+  [[nodiscard]] UnixMillis latest_issued(const Digest& charter) const;
+
+  /// Whether an order would have no effect on the fleet, or on one of the chips that it names: one
+  /// of its place was issued no earlier, or a resume that lifts it was.
+  [[nodiscard]] bool is_overtaken(const order::Order& order, std::span<const ChipId> chips) const;
+
+ private:
+  /// Orders in the sequence of the log.
+  using Orders = std::vector<BindingOrder>;
+
+  struct UnderCharter {
+    Orders fleet;
+    std::map<ChipId, Orders> chips;
+    UnixMillis latest;
+  };
+
+  [[nodiscard]] const Orders& of(const Digest& charter, const std::optional<ChipId>& chip) const;
+
+  std::map<Digest, UnderCharter> charters_;
+};
+
+}  // namespace daymark::authority

@@ -1,0 +1,23 @@
+// A grant as the routes and the commands list it.
+#pragma once
+
+#include <nlohmann/json.hpp>
+
+#include "daymark/authority/protocol/grants.h"
+#include "daymark/base/time.h"
+
+namespace daymark::authority {
+
+[[nodiscard]] inline nlohmann::ordered_json listed_grant(const Grant& grant) {
+  const auto text_or_null = [](std::string_view text) {
+    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
+  };
+  return {{"id", grant.id()},
+          {"role", name_of(grant.scope.role)},
+          {"chip", text_or_null(grant.scope.chip_text())},
+          {"granted", to_rfc3339(grant.granted)},
+          {"purpose", text_or_null(grant.scope.purpose ? name_of(*grant.scope.purpose) : "")},
+          {"granted_by", text_or_null(grant.granted_by)}};
+}
+
+}  // namespace daymark::authority

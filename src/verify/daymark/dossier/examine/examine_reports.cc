@@ -1,0 +1,147 @@
+// Examines GPU reports, using the chains, reference values and OCSP responses in the evidence.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "daymark/base/time.h"
+#include "daymark/dossier/errors.h"
+#include "daymark/dossier/examine/verdicts_internal.h"
+#include "daymark/evidence/errors.h"
+
+namespace daymark::dossier::internal {
+
+namespace {
+
+using evidence::EvidenceVerdict;
+using evidence::NamedContent;
+using evidence::Question;
+
+using Verdicts = std::vector<EvidenceVerdict>;
+
+/// The most chains that are tried if the one beside a report does not match it.
+constexpr std::size_t chains_tried = 64;
+/// With more OCSP responses than this, most belong to other devices, so the command names none.
+constexpr std::size_t answers_named_most = 16;
+
+bool lacks_chain(const Verdicts& verdicts) {
+  return std::ranges::any_of(verdicts, [](const EvidenceVerdict& one) {
+    return one.reason.code == errc::evidence_chain_missing;
+  });
+}
+
+bool all_held(const Verdicts& verdicts) {
+  return std::ranges::all_of(verdicts, [](const EvidenceVerdict& one) {
+    return one.genuine.finding == evidence::Finding::held;
+  });
+}
+
+/// If the OCSP responses are inconclusive, the report is verified without them, with a remark.
+bool is_open_on_revocation(const Verdicts& verdicts) {
+  return std::ranges::any_of(verdicts, [](const EvidenceVerdict& one) {
+    return one.genuine.finding == evidence::Finding::unknown && !one.revocation.empty();
+  });
+}
+
+class ReportExaminer {
+ public:
+  ReportExaminer(const NamedContent& file, const Context& context)
+      : file_(file), context_(context) {
+    question_.as_of = context.options.as_of;
+    question_.references = context.references;
+    if (!context.answers.empty()) question_.answers = &context.answers;
+  }
+
+  Outcome<Verdicts> judge() {
+    DAYMARK_TRY(Verdicts out, context_.verifier.verify(file_, question_));
+    if (lacks_chain(out)) {
+      DAYMARK_TRY(out, judge_with_chains(std::move(out)));
+    }
+    if (!is_open_on_revocation(out)) return out;
+    for (const EvidenceVerdict& verdict : out) {
+      if (verdict.genuine.finding == evidence::Finding::unknown)
+        open_ = verdict.genuine.reason.code;
+    }
+    question_.answers = nullptr;
+    return context_.verifier.verify(file_, question_);
+  }
+
+  static void name_references(const EvidenceVerdict& verdict, Exhibit& out) {
+    for (const evidence::UsedReference& used : verdict.references) {
+      const bool is_named = std::ranges::find(out.beside, used.file) != out.beside.end();
+      if (!is_named) name_file(out, "--rim", used.file);
+    }
+  }
+
+  void add_command(const Verdicts& verdicts, Exhibit& out) const {
+    out.command = "daymark evidence verify " + shell_word(file_.name);
+    if (chain_ != nullptr) name_file(out, "--chain", chain_->name);
+    for (const EvidenceVerdict& verdict : verdicts)
+      name_references(verdict, out);
+    const SupportingFiles& answers = context_.all(FileKind::revocation);
+    if (question_.answers != nullptr && answers.size() <= answers_named_most) {
+      for (const SupportingFile& answer : answers)
+        name_file(out, "--ocsp", answer.name);
+    }
+    out.command += " --as-of " + to_rfc3339(context_.options.as_of);
+  }
+
+  /// Why the OCSP responses are inconclusive; 0 if they are conclusive or there are none.
+  [[nodiscard]] Errc open_revocation() const { return open_; }
+
+ private:
+  Outcome<Verdicts> with_chain(const SupportingFile& chain) {
+    question_.chain = std::string(text_of(chain.content));
+    return context_.verifier.verify(file_, question_);
+  }
+
+  bool fits(const Verdicts& verdicts) const {
+    return all_held(verdicts) || is_open_on_revocation(verdicts);
+  }
+
+  /// Tries the chain beside the report, then the others. If none matches, returns the first result.
+  Outcome<Verdicts> judge_with_chains(Verdicts without) {
+    const SupportingFile* const meant = context_.beside(file_.name, FileKind::certificates);
+    chain_ = meant;
+    if (meant != nullptr) {
+      DAYMARK_TRY(without, with_chain(*meant));
+      if (fits(without)) return without;
+    }
+    const SupportingFiles& chains = context_.all(FileKind::certificates);
+    for (const SupportingFile& chain :
+         std::span(chains).first(std::min(chains.size(), chains_tried))) {
+      DAYMARK_TRY(Verdicts out, with_chain(chain));
+      if (!fits(out)) continue;
+      chain_ = &chain;
+      return out;
+    }
+    question_.chain = meant == nullptr ? "" : std::string(text_of(meant->content));
+    return without;
+  }
+
+  const NamedContent& file_;
+  const Context& context_;
+  Question question_;
+  const SupportingFile* chain_ = nullptr;
+  Errc open_{};
+};
+
+}  // namespace
+
+void examine_reports(const NamedContent& file, const Context& context, Exhibit& out) {
+  ReportExaminer examiner(file, context);
+  const auto verdicts = examiner.judge();
+  if (!verdicts) {
+    out.problem = verdicts.error().error.code;
+    return;
+  }
+  FindingMerger merger;
+  for (const EvidenceVerdict& verdict : *verdicts)
+    add_device_findings(verdict, merger);
+  if (const Errc open = examiner.open_revocation(); open != Errc{}) {
+    merger.add(finding_of(Proof::genuine, Bearing::open, open), "");
+  }
+  out.findings = std::move(merger).finish();
+  examiner.add_command(*verdicts, out);
+}
+
+}  // namespace daymark::dossier::internal

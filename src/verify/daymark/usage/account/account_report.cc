@@ -1,0 +1,260 @@
+// The account as JSON and as text.
+#include <algorithm>
+#include <sstream>
+
+#include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/text_table.h"
+#include "daymark/usage/account/account.h"
+#include "daymark/usage/account/account_remarks_internal.h"
+#include "daymark/usage/account/chip_meter_internal.h"
+
+namespace daymark::usage {
+
+namespace {
+
+using nlohmann::ordered_json;
+
+constexpr std::uint64_t exact_in_json = 1ULL << 53;
+
+ordered_json number(std::uint64_t value) {
+  if (value > exact_in_json) return std::to_string(value);
+  return value;
+}
+
+std::string_view name_of(Basis basis) {
+  switch (basis) {
+    case Basis::tensor_activity: return "tensor activity";
+    case Basis::utilisation: return "utilisation";
+    case Basis::nothing: break;
+  }
+  return "nothing";
+}
+
+std::string_view explanation_of(Basis basis) {
+  switch (basis) {
+    case Basis::tensor_activity:
+      return "Operations are calculated as tensor activity times peak performance, at the recorded "
+             "clock speed or, if none was recorded, at any speed in the stated range.";
+    case Basis::utilisation:
+      return "Tensor activity was not recorded, so the lower bound is 0 and the upper bound "
+             "assumes peak performance whenever a program was running.";
+    case Basis::nothing: break;
+  }
+  return "Utilisation was not recorded for some periods. For those, the lower bound is 0 and the "
+         "upper bound assumes peak performance.";
+}
+
+Basis weakest(const Account& account) {
+  Basis out = Basis::tensor_activity;
+  for (const ChipAccount& chip : account.chips)
+    out = std::max(out, chip.basis);
+  return out;
+}
+
+ordered_json json_of(const ledger::Sums& use) {
+  return {{"chip_ms", number(use.chip_millis.value)},
+          {"joules", number(use.joules.value)},
+          {"tera_ops_low", number(use.ops_low.value)},
+          {"tera_ops_high", number(use.ops_high.value)}};
+}
+
+constexpr double tera = 1e12;
+
+/// The counter's word where it has one: it misses nothing between two samples.
+double joules_of(const ChipAccount& chip) {
+  return chip.counter_joules.value_or(chip.integrated_joules);
+}
+
+void add_operations(const ledger::Sums& use, ordered_json& out) {
+  const double low = static_cast<double>(use.ops_low.value) * tera;
+  const double high = static_cast<double>(use.ops_high.value) * tera;
+  out["flop"] = (low + high) / 2;
+  out["flop_low"] = low;
+  out["flop_high"] = high;
+}
+
+void add_gap_estimate(const GapEstimate& estimate, ordered_json& out) {
+  out["seconds_in_gaps"] = seconds_of(estimate.time);
+  out["joules_in_gaps"] = estimate.joules;
+}
+
+ordered_json gaps_of(const ChipAccount& chip) {
+  ordered_json out = ordered_json::array();
+  for (const UnknownSpan& span : chip.unknown_spans) {
+    out.push_back(
+        {{"gpu", chip.gpu}, {"start_s", seconds_of(span.start)}, {"end_s", seconds_of(span.end)}});
+  }
+  return out;
+}
+
+ordered_json total_of(const Account& account) {
+  ordered_json out = json_of(account.total);
+  double seconds = 0;
+  double integrated = 0;
+  GapEstimate in_gaps;
+  ordered_json gaps = ordered_json::array();
+  for (const ChipAccount& chip : account.chips) {
+    seconds += seconds_of(chip.span);
+    integrated += chip.integrated_joules;
+    in_gaps.add(chip.in_gaps);
+    for (ordered_json& gap : gaps_of(chip))
+      gaps.push_back(std::move(gap));
+  }
+  out["chip_seconds"] = seconds;
+  out["joules_integrated"] = integrated;
+  add_operations(account.total, out);
+  out["gaps"] = std::move(gaps);
+  add_gap_estimate(in_gaps, out);
+  return out;
+}
+
+/// The remarks of the text, and what the text says in its summary of the input.
+std::vector<std::string> remarks_with_input(const Account& account) {
+  std::vector<std::string> out = internal::remarks_on(account);
+  if (const std::optional<InputNote> gaps = internal::note_on_gaps(account)) {
+    out.insert(gaps->is_warning ? out.begin() : out.end(),
+               in_language(gaps->text, Language::english));
+  }
+  for (const SkippedRows& rows : account.input.skipped) {
+    if (!may_hide_data(rows.reason) || rows.examples.empty()) continue;
+    out.push_back(fmt::format("Damaged rows that were skipped: {}. The first is in line {}: {}",
+                              rows.count, rows.examples.front().line, rows.examples.front().text));
+  }
+  for (const InputNote& note : account.input.notes)
+    out.push_back(in_language(note.text, Language::english));
+  return out;
+}
+
+ordered_json json_of(const ChipAccount& chip) {
+  ordered_json out{{"gpu", chip.gpu},
+                   {"samples", chip.samples},
+                   {"chip_seconds", seconds_of(chip.span)},
+                   {"busy_seconds", seconds_of(chip.busy)},
+                   {"unknown_seconds", seconds_of(chip.unknown)},
+                   {"energy_unknown_seconds", seconds_of(chip.energy_unknown)},
+                   {"use", json_of(chip.use)},
+                   {"basis", name_of(chip.basis)},
+                   {"joules_from_power", chip.integrated_joules}};
+  out["joules_from_counter"] =
+      chip.counter_joules ? ordered_json(*chip.counter_joules) : ordered_json(nullptr);
+  out["counter_resets"] = chip.counter_resets;
+  out["joules"] = joules_of(chip);
+  out["joules_integrated"] = chip.integrated_joules;
+  add_operations(chip.use, out);
+  out["gaps"] = gaps_of(chip);
+  add_gap_estimate(chip.in_gaps, out);
+  out["model"] = chip.model.empty() ? ordered_json(nullptr) : ordered_json(chip.model);
+  out["peak_tera_ops"] = chip.peak.tera_ops;
+  out["peak_clock_mhz"] =
+      chip.peak.clock_mhz > 0 ? ordered_json(chip.peak.clock_mhz) : ordered_json(nullptr);
+  out["peak_is_upper_bound"] = chip.peak.is_upper_bound;
+  out["name"] = internal::gpu_name_of(chip);
+  return out;
+}
+
+ordered_json json_of(const UsageInterval& interval) {
+  return {{"gpu", interval.gpu},
+          {"start_s", seconds_of(interval.start)},
+          {"end_s", seconds_of(interval.end)},
+          {"use", json_of(interval.use)},
+          {"basis", name_of(interval.basis)}};
+}
+
+std::string json_text_of(const ordered_json& value) {
+  return value.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+}
+
+/// Writes a member of the outermost object, one element at a time.
+template <class Items>
+void write_json_list(std::string_view name, const Items& items, std::ostream& out) {
+  constexpr std::string_view line_break = "\n    ";
+  out << ",\n  \"" << name << "\": [";
+  std::string_view separator;
+  for (const auto& item : items) {
+    std::string text = json_text_of(json_of(item));
+    for (std::size_t at = text.find('\n'); at != std::string::npos; at = text.find('\n', at + 1))
+      text.replace(at, 1, line_break);
+    out << std::exchange(separator, ",") << line_break << text;
+  }
+  out << "\n  ]";
+}
+
+/// GPUs that their numbers identify have no need for a column of names.
+std::string gpu_table_of(const Account& account) {
+  const bool has_names = std::ranges::any_of(account.chips, [](const ChipAccount& chip) {
+    return internal::gpu_name_of(chip) != fmt::format("GPU {}", chip.gpu);
+  });
+  const TextColumn narrow{Align::right, 9};
+  const TextColumn wide{Align::right, 13};
+  TextTable table({{Align::right, 4}, narrow, narrow, narrow, wide, wide}, {.indent = 2});
+  table.add_row(
+      {"gpu", "seconds", "busy s", "joules", "tera-ops low", "high", has_names ? "name" : ""});
+  for (const ChipAccount& chip : account.chips) {
+    table.add_row({std::to_string(chip.gpu), fmt::format("{:.1f}", seconds_of(chip.span)),
+                   fmt::format("{:.1f}", seconds_of(chip.busy)),
+                   std::to_string(chip.use.joules.value), std::to_string(chip.use.ops_low.value),
+                   std::to_string(chip.use.ops_high.value), has_names ? chip.name : ""});
+  }
+  return table.str();
+}
+
+ordered_json json_of(const AccountOptions& options) {
+  return {{"peak_tera_ops", options.peak_tera_ops},
+          {"clock_lowest", options.clock.lowest},
+          {"clock_highest", options.clock.highest},
+          {"interval_s", seconds_of(options.interval)},
+          {"gap_s", seconds_of(options.gap)}};
+}
+
+}  // namespace
+
+void write_json(const Account& account, const std::string& file, std::ostream& out) {
+  ordered_json head{
+      {"file", file},
+      {"level", "L0"},
+      {"basis", name_of(weakest(account))},
+      {"explanation", explanation_of(weakest(account))},
+      {"assumptions", json_of(account.options)},
+      {"total", total_of(account)},
+      {"remarks", remarks_with_input(account)},
+  };
+  head["input"] = ordered_json::parse(daymark::to_json(account.input), nullptr, false);
+  const std::string text = json_text_of(head);
+  out << std::string_view(text).substr(0, text.rfind('\n'));
+  write_json_list("chips", account.chips, out);
+  write_json_list("intervals", account.intervals, out);
+  out << "\n}";
+}
+
+std::string to_json(const Account& account, const std::string& file) {
+  std::ostringstream out;
+  write_json(account, file, out);
+  return std::move(out).str();
+}
+
+std::string to_text(const Account& account, const std::string& file) {
+  return to_text(account, file, Language::english);
+}
+
+std::string to_text(const Account& account, const std::string& file, Language language) {
+  const ledger::Sums& total = account.total;
+  std::string out = fmt::format(
+      "{}: {} GPU{}, {:.1f} GPU-hours, {:.3f} kWh, {} to {} tera-operations (L0: self-reported by "
+      "the host)\n",
+      file, account.chips.size(), account.chips.size() == 1 ? "" : "s",
+      static_cast<double>(total.chip_millis.value) / 3.6e6,
+      static_cast<double>(total.joules.value) / 3.6e6, total.ops_low.value, total.ops_high.value);
+  if (const std::optional<InputNote> gaps = internal::note_on_gaps(account))
+    out += fmt::format("  {}\n", in_language(gaps->text, language));
+  if (account.input.may_be_incomplete())
+    out += "  Warning: these totals may be incomplete. See the summary of the input below.\n";
+  out += fmt::format("  {}\n", explanation_of(weakest(account)));
+  for (const std::string& remark : internal::remarks_on(account))
+    out += fmt::format("  {}\n", remark);
+  out += gpu_table_of(account);
+  return account.input.rows_read == 0 ? out : out + daymark::to_text(account.input, language);
+}
+
+}  // namespace daymark::usage
