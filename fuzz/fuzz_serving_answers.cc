@@ -8,7 +8,7 @@
 #include "daymark/audit/serving/triton_responses.h"
 #include "daymark/audit/serving/vllm_responses.h"
 #include "daymark/base/bytes.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 
 namespace {
 
@@ -36,7 +36,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::string_view text = text_of({data, size});
   (void)serving::parse_server_command("tritonserver", text);
   (void)serving::parse_server_command("vllm", text);
-  const auto json = daymark::internal::parse_json(text);
+  const auto json = daymark::parse_json(text);
   if (!json) return 0;
   hold(serving::triton_version_in(*json).value_or(""));
   hold(serving::models_in(*json));

@@ -7,6 +7,7 @@
 #include "question.h"
 
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 
 namespace daymark::console {
 
@@ -77,7 +78,7 @@ extern "C" {
 [[clang::export_name("ask")]] const char* ask(Core* core) {
   Question question{cbor::Reader(core->question)};
   const Json answer = question.settle(dispatch(core->session, question));
-  core->answer = answer.dump(-1, ' ', false, Json::error_handler_t::replace);
+  core->answer = print_json(answer);
   return core->answer.c_str();
 }
 

@@ -32,7 +32,7 @@ Outcome<Json> put_files(Session& /*session*/, Question& question) {
 /// Shows the tables even if the file is refused, because their menus can correct that.
 Outcome<Json> preview_tables(Session& /*session*/, Question& question) {
   const auto json_of = [](const census::TableMapping& mapping) {
-    return Json::parse(census::print_mappings({&mapping, 1})).at("tables").at(0);
+    return printed_json(census::print_mappings({&mapping, 1})).at("tables").at(0);
   };
   Json out = Json::array();
   const auto review = [&](const census::TableView& view) {
@@ -108,6 +108,8 @@ std::string translated_detail(std::string_view detail, Language language) {
   static constexpr auto details = std::to_array<Phrase>({
 #define DAYMARK_PHRASE(name, english, simplified, traditional) cli::stocktake_phrase::name,
 #include "stocktake/phrases.def"
+
+#include "daymark/base/json.h"
 #undef DAYMARK_PHRASE
       census::list_phrase::input_only_machines,
       census::list_phrase::input_no_rows,

@@ -3,6 +3,7 @@
 
 #include "daymark/authority/client/inbox_item.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/order/carried_text.h"
 #include "daymark/order/charter/charter_revision.h"
 #include "daymark/order/check_order.h"
@@ -99,7 +100,7 @@ Outcome<Json> read_inbox(Session& session, Question& question) {
     row["chip"] = to_hex(crypto::chip_id(admission.chip).view());
     row["model"] = admission.model;
     row["serial"] = admission.serial;
-    row["carried"] = Json::parse(order::carried_to_json(admission.carried));
+    row["carried"] = printed_json(order::carried_to_json(admission.carried));
   }
   return out;
 }

@@ -1,6 +1,6 @@
 # The sources that stocktake.cc needs.
 sources(console/core/port *)
-sources(src/host/daymark/base input/charset input/charset_guess csv_cell input/encoding input/fold_width input/host_list input/input_summary input/input_summary_print json json_node)
+sources(src/host/daymark/base input/charset input/charset_guess csv_cell input/encoding input/fold_width input/host_list input/input_summary input/input_summary_print json)
 sources(src/host/daymark/net endpoint)
 sources(src/verify/daymark/catalog cards phrasebook)
 sources(src/verify/daymark/evidence/ascend *)

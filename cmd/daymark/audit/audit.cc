@@ -13,6 +13,7 @@
 #include "daymark/audit/errors.h"
 #include "daymark/audit/host_audit.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/egress/record_print.h"
 
@@ -50,11 +51,11 @@ Outcome<audit::DriverInterface> audit_driver(const AuditOptions& options,
 void print_audit(const audit::HostAudit& found, const audit::DriverInterface& driver,
                  const std::optional<egress::SignedRecord>& egress, const AuditOptions& options,
                  const Session& session) {
-  auto json = nlohmann::ordered_json::parse(audit::to_json(found));
-  json["driver_interface"] = nlohmann::ordered_json::parse(audit::to_json(driver));
+  auto json = printed_json(audit::to_json(found));
+  json["driver_interface"] = printed_json(audit::to_json(driver));
   std::string text = audit::to_text(found) + audit::to_text(driver, !options.since.empty());
   if (egress) {
-    json["egress"] = nlohmann::ordered_json::parse(egress::to_json(*egress, session.language()));
+    json["egress"] = printed_json(egress::to_json(*egress, session.language()));
     text += egress::to_text(*egress, session.language());
   }
   session.print(json, text);

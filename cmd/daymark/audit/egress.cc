@@ -10,6 +10,7 @@
 #include "daymark/audit/egress/record_file.h"
 #include "daymark/audit/egress/recording.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/egress/destinations.h"
@@ -56,7 +57,7 @@ Exit print_egress(const egress::SignedRecord& record,
                   const std::optional<egress::AllowList>& allowed, const Session& session,
                   std::string_view result = {}, std::string_view advice = {}) {
   const Language language = session.language();
-  auto json = nlohmann::ordered_json::parse(egress::to_json(record, language));
+  auto json = printed_json(egress::to_json(record, language));
   std::string text = egress::to_text(record, language);
   if (!result.empty()) {
     json["result"] = result;
@@ -65,7 +66,7 @@ Exit print_egress(const egress::SignedRecord& record,
   Exit status = Exit::success;
   if (allowed) {
     const egress::DestinationCheck check = egress::check_destinations(record.record, *allowed);
-    json["destinations"] = nlohmann::ordered_json::parse(egress::to_json(check, language));
+    json["destinations"] = printed_json(egress::to_json(check, language));
     text += egress::to_text(check, record.record, language);
     status = exit_of(check.result == egress::DestinationResult::declared);
   }

@@ -12,6 +12,7 @@
 
 #include "daymark/authority/client/bundle_collector.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/bundle/verify.h"
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/locate/gpu/location_text.h"
@@ -50,7 +51,7 @@ struct PrintedVerdict {
 Outcome<PrintedVerdict> print_verdict(const bundle::BundleVerdict& verdict, ByteView bytes,
                                       const Session& session) {
   const Language language = session.language();
-  PrintedVerdict out{nlohmann::ordered_json::parse(bundle::to_json(verdict, language)),
+  PrintedVerdict out{printed_json(bundle::to_json(verdict, language)),
                      bundle::to_text(verdict, language)};
   out.json["location"] = nullptr;
   if (verdict.result == bundle::BundleResult::refused) return out;

@@ -8,6 +8,7 @@
 #include "stocktake/translate.h"
 #include <fmt/format.h>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/phrases_internal.h"
@@ -51,7 +52,7 @@ Outcome<Exit> show(const CatalogOptions& options, const Session& session) {
     DAYMARK_TRY(entries.emplace_back(), catalog::named_entry(loaded, id));
     DAYMARK_TRY(const std::string json, catalog::show_json(loaded, id));
     DAYMARK_TRY(const std::string words, catalog::show_text(loaded, id, session.language()));
-    items.push_back(nlohmann::ordered_json::parse(json));
+    items.push_back(printed_json(json));
     text += words;
   }
   print_summarized(catalog::summary_of(entries, session.language()), {{"items", items}}, text,
@@ -67,7 +68,7 @@ Outcome<Exit> check(const CatalogOptions& options, const Session& session) {
   std::vector<catalog::SystemCheck> checks;
   for (const std::string& id : options.ids) {
     DAYMARK_TRY(const catalog::SystemCheck result, catalog::check_system(loaded, id));
-    items.push_back(nlohmann::ordered_json::parse(catalog::to_json(result)));
+    items.push_back(printed_json(catalog::to_json(result)));
     text += catalog::to_text(result, session.language());
     deviations += catalog::deviations(result);
     checks.push_back(result);

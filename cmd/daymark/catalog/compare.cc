@@ -9,6 +9,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/catalog/summary.h"
 #include "daymark/report/plot.h"
 
@@ -69,7 +70,7 @@ Outcome<Exit> print_comparison(const CompareOptions& options, const Session& ses
   if (!options.svg.empty())
     DAYMARK_CHECK(write_text(options.svg, report::bars_svg(comparison_chart(comparison))));
   print_summarized(catalog::summary_of(comparison, session.language()),
-                   nlohmann::ordered_json::parse(catalog::to_json(comparison)),
+                   printed_json(catalog::to_json(comparison)),
                    catalog::to_text(comparison, session.language()), session);
   return Exit::success;
 }

@@ -6,6 +6,7 @@
 #include "stocktake/translate.h"
 
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/catalog/rule_judge.h"
 #include "daymark/catalog/summary.h"
 
@@ -42,7 +43,7 @@ Outcome<Exit> tell_rules(const RulesOptions& options, const Session& session) {
       item.verdicts.push_back(
           catalog::judge_chip_of(item.chip->vendor, rules, catalog::measure(*item.chip), day));
     }
-    document["items"].push_back(nlohmann::ordered_json::parse(catalog::to_json(item)));
+    document["items"].push_back(printed_json(catalog::to_json(item)));
   }
   document["notice"] = rules_notice;
   const std::string last_change = catalog::days_of_change(rules).back();

@@ -12,7 +12,7 @@
 #include "daymark/agent/enrolment.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/draft.h"

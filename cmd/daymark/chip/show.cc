@@ -3,12 +3,11 @@
 #include "common/authority_access.h"
 #include "common/home.h"
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/client/chip_history.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_table.h"
 
@@ -24,7 +23,7 @@ struct ShowOptions {
 };
 
 std::string history_field(const nlohmann::json& object, const char* name) {
-  return sanitise(internal::text_member(object, name).value_or(""));
+  return sanitise(required_text_field(object, name).value_or(""));
 }
 
 std::string signers_text(const nlohmann::json& order) {
@@ -45,15 +44,16 @@ std::string history_text(const std::string& chip, const nlohmann::json& record) 
   for (const nlohmann::json& order : record["orders"]) {
     table.add_row(
         {history_field(order, "logged_at"), history_field(order, "kind"), "entry",
-         order.contains("index") ? order["index"].dump() : "",
+         order.contains("index") ? print_json(order["index"]) : "",
          fmt::format("signed by {}; {}", signers_text(order), history_field(order, "proof"))});
   }
   for (const char* part : {"suspension", "denial", "gate_opening"}) {
     const nlohmann::json value = record.value(part, nlohmann::json());
-    if (!value.is_null()) table.add_line(fmt::format("{}: {}", part, sanitise(value.dump())));
+    if (!value.is_null()) table.add_line(fmt::format("{}: {}", part, sanitise(print_json(value))));
   }
   for (const char* part : {"leaf", "attestation"}) {
-    if (record.contains(part)) table.add_line(fmt::format("{}: {}", part, record[part].dump()));
+    if (record.contains(part))
+      table.add_line(fmt::format("{}: {}", part, print_json(record[part])));
   }
   return table.str();
 }
@@ -73,7 +73,8 @@ Outcome<Exit> show_chip(const ShowOptions& options, const Session& session) {
   DAYMARK_TRY(const auto trusted, optional_charter(options.charter));
   DAYMARK_TRY(const client::ChipHistory history, client::fetch_chip_history(server, chip, trusted));
   if (!options.proofs.empty()) DAYMARK_CHECK(save_proofs(history, options.proofs));
-  session.print_text(history.record.dump(2), history_text(to_hex(chip.view()), history.record));
+  session.print_text(print_json(history.record, 2),
+                     history_text(to_hex(chip.view()), history.record));
   return Exit::success;
 }
 

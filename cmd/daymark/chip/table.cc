@@ -9,7 +9,7 @@
 #include "daymark/agent/words.h"
 #include "daymark/authority/client/chip_list.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 
@@ -92,9 +92,9 @@ std::string table_of(const std::vector<client::ListedChip>& chips, Language lang
 Outcome<Exit> print_chips(const authority::AuthorityClient& client, const Session& session,
                           const std::string& host) {
   DAYMARK_TRY(const std::string body, client::fetch_chip_list(client, host));
-  DAYMARK_TRY(const auto document, about(internal::parse_json(body), client.url()));
+  DAYMARK_TRY(const auto document, about(parse_json(body), client.url()));
   if (!session.at_terminal()) {
-    session.print_text(body, document.dump(2));
+    session.print_text(body, print_json(document, 2));
     return Exit::success;
   }
   const auto chips = client::listed_chips(document, session.clock()->now());

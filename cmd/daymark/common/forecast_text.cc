@@ -3,7 +3,7 @@
 #include "common/phrases.h"
 
 #include "daymark/authority/forecast/forecast.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::cli {
@@ -22,7 +22,7 @@ constexpr ForecastWording order_wording{common_phrase::consequences_heading,
 
 Outcome<nlohmann::json> parse_forecast(const Outcome<std::string>& body) {
   if (!body) return std::unexpected(body.error());
-  DAYMARK_TRY(nlohmann::json out, about(internal::parse_json(*body), "forecast"));
+  DAYMARK_TRY(nlohmann::json out, about(parse_json(*body), "forecast"));
   const auto has_texts = [](const nlohmann::json& change) {
     return change.contains("text") && change["text"].is_array() && change["text"].size() == 3 &&
            std::ranges::all_of(change["text"], &nlohmann::json::is_string);

@@ -9,6 +9,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/list_input.h"
 #include "daymark/inventory/stocktake/challenge.h"
@@ -151,9 +152,8 @@ InventoryReport report_inventory(const std::string& file, const InputSummary& su
                                  std::span<const census::TableMapping> mappings,
                                  const Session& session) {
   InventoryReport out;
-  out.input = nlohmann::ordered_json::parse(to_json(summary));
-  if (!mappings.empty())
-    out.input["mapping"] = nlohmann::ordered_json::parse(census::print_mappings(mappings));
+  out.input = printed_json(to_json(summary));
+  if (!mappings.empty()) out.input["mapping"] = printed_json(census::print_mappings(mappings));
   out.text = to_text(summary, session.language());
   if (!summary.may_be_incomplete()) return out;
   out.warning = common_phrase::inventory_count_doubtful.format(session.language(), sanitise(file));
@@ -164,9 +164,9 @@ InventoryReport report_inventory(const std::string& file, const InputSummary& su
 
 std::string with_input(const std::string& json_object, const InventoryReport& report) {
   if (report.input.is_null()) return json_object;
-  auto document = nlohmann::ordered_json::parse(json_object);
+  auto document = printed_json(json_object);
   document["input"] = report.input;
-  return document.dump(2);
+  return print_json(document, 2);
 }
 
 }  // namespace daymark::cli

@@ -7,6 +7,7 @@
 
 #include "daymark/authority/client/batch_review.h"
 #include "daymark/authority/client/chip_lookup.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/order/describe.h"
 #include "daymark/order/named.h"
@@ -49,8 +50,7 @@ Outcome<OrderSummary> summarise_order(const order::OrderFile& file, const order:
   view.charter = &charter;
   view.content = file.content;
   DAYMARK_TRY(view.signers, about(order::verify_signatures(file, charter), "order"));
-  OrderSummary out{nlohmann::ordered_json::parse(order::order_to_json(view)),
-                   order::describe_order(view, language)};
+  OrderSummary out{printed_json(order::order_to_json(view)), order::describe_order(view, language)};
   if (parsed.kind == order::OrderKind::amend) {
     const auto changes = changes_of(charter, file.content);
     out.json["changes"] = changes_json(changes);

@@ -13,6 +13,7 @@
 #include "daymark/base/clock_offset.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::cli {
@@ -60,7 +61,7 @@ std::unique_ptr<Clock> Session::clock() const {
 
 void Session::print(const nlohmann::ordered_json& document, const std::string& text) const {
   using nlohmann::json;
-  print_text(document.dump(2, ' ', false, json::error_handler_t::replace), text);
+  print_text(print_json(document, 2), text);
 }
 
 void Session::print_text(const std::string& json_text, const std::string& text) const {

@@ -12,6 +12,7 @@
 #include "daymark/authority/protocol/fence_terms.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/geo/borders.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/fence_advice.h"
@@ -143,8 +144,7 @@ struct FenceReport {
 };
 
 FenceReport fence_report_of(const locate::CompiledFence& fence, const locate::FenceTask& task) {
-  FenceReport out{nlohmann::ordered_json::parse(locate::to_json(fence, task)),
-                  locate::to_text(fence, task)};
+  FenceReport out{printed_json(locate::to_json(fence, task)), locate::to_text(fence, task)};
   const std::optional<locate::BeaconAdvice> advice = locate::advise_beacon(fence, task);
   out.json["advice"] = advice ? locate::advice_json(*advice, task) : nullptr;
   if (advice) out.text += locate::advice_text(*advice, task, shipped_place_names());
@@ -153,7 +153,7 @@ FenceReport fence_report_of(const locate::CompiledFence& fence, const locate::Fe
 
 Outcome<order::Fence> read_compiled(const nlohmann::ordered_json& field,
                                     const order::Charter& charter) {
-  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(field.dump(), {"geofence"}));
+  DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(print_json(field), {"geofence"}));
   DAYMARK_TRY(const authority::TermsFence read,
               authority::read_fence_field(document.root(), charter, {}));
   return read.fence;
@@ -236,7 +236,7 @@ Outcome<Exit> compile(const FenceOptions& options, const Session& session) {
   }
   const bool holds = !report.json["fence"].is_null();
   if (holds && !options.out.empty())
-    DAYMARK_CHECK(write_text(options.out, report.json["fence"].dump(2) + "\n"));
+    DAYMARK_CHECK(write_text(options.out, print_json(report.json["fence"], 2) + "\n"));
   session.print(report.json, report.text);
   return exit_of(holds);
 }

@@ -13,7 +13,7 @@
 #include "daymark/authority/client/denial.h"
 #include "daymark/authority/client/findings.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/charter/signer_sets.h"
 
@@ -181,7 +181,7 @@ Outcome<Exit> submit_finding(const FindingOptions& options, const Session& sessi
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.file, order::finding_file_size_max));
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.charter.authority));
   DAYMARK_TRY(const std::string answer, client.submit_finding(bytes));
-  DAYMARK_TRY(const auto said, about(internal::parse_json(answer), "authority"));
+  DAYMARK_TRY(const auto said, about(parse_json(answer), "authority"));
   session.print_text(answer, fmt::format("finding {} was logged at {}", said.value("hash", ""),
                                          said.value("logged_at", "")));
   return Exit::success;

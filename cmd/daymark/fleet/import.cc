@@ -9,6 +9,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/census/list_import.h"
 #include "daymark/inventory/census/packed_inventory.h"
@@ -171,7 +172,7 @@ Outcome<Exit> import_lists(const ImportOptions& options, const Session& session)
   session.print({{"applied", options.apply},
                  {"files", std::move(files.document)},
                  {"lists", std::move(kept)},
-                 {"together", Json::parse(census::to_json(inventory))}},
+                 {"together", printed_json(census::to_json(inventory))}},
                 files.text + census::to_text(inventory) + files.warnings +
                     std::string(what_was_done(options)));
   return exit_of(inventory.rest.contradictions.empty());

@@ -19,6 +19,7 @@
 #include "daymark/agent/transport.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/errors.h"
 #include "daymark/gate/gate.h"
@@ -207,7 +208,7 @@ class GatedRun {
   /// The job continues if the log fails, because a full disk must not stop work.
   void log_event(const nlohmann::ordered_json& line) {
     constexpr auto replace = nlohmann::ordered_json::error_handler_t::replace;
-    const auto done = append_to_log(options_.log_file, line.dump(-1, ' ', false, replace) + '\n');
+    const auto done = append_to_log(options_.log_file, print_json(line) + '\n');
     if (done || has_warned_about_log_.exchange(true)) return;
     say("Events are missing from the log: " + describe(done.error()));
   }

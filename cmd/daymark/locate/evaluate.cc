@@ -5,6 +5,7 @@
 #include "locate/subcommands.h"
 #include <fmt/format.h>
 
+#include "daymark/base/json.h"
 #include "daymark/geo/borders.h"
 #include "daymark/locate/suspects.h"
 
@@ -44,11 +45,11 @@ Outcome<Exit> evaluate_matrix(EvaluateOptions options, const Session& session) {
   request.estimates = !options.verdicts_only;
   DAYMARK_TRY(const locate::Evaluation evaluation,
               locate::evaluate(matrix, borders, request, progress_of(session)));
-  auto document = nlohmann::ordered_json::parse(locate::to_json(evaluation));
+  auto document = printed_json(locate::to_json(evaluation));
   std::string text = locate::to_text(evaluation);
   if (options.suspects) {
     const locate::SuspectReport report = locate::find_suspects(matrix, request.speed);
-    document["suspects"] = nlohmann::ordered_json::parse(locate::to_json(report, matrix));
+    document["suspects"] = printed_json(locate::to_json(report, matrix));
     text += locate::to_text(report, matrix);
   }
   session.print(document, text);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/mesh_matrix.h"
 #include "daymark/locate/options.h"
@@ -59,7 +60,7 @@ Outcome<Exit> judge_meshes(const MeshOptions& options, const Session& session) {
   DAYMARK_TRY(const locate::DelayMatrix matrix, locate::matrix_of(meshes, beacons));
   DAYMARK_CHECK(write_tables(options, matrix));
   const locate::SuspectReport report = locate::find_suspects(matrix, speed);
-  auto document = nlohmann::ordered_json::parse(locate::to_json(report, matrix));
+  auto document = printed_json(locate::to_json(report, matrix));
   document["pairs"] = matrix.delays.size();
   document["meshes"] = std::move(list);
   const std::string pairs = fmt::format("Round trips were measured for {} pairs of {} beacons.\n",

@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/random.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/probes/results.h"
@@ -63,7 +64,8 @@ Outcome<nlohmann::json> write_request(const ProbeOptions& options, probes::Probe
   crypto::SystemRandom random;
   DAYMARK_TRY(nlohmann::json request, network.plan(plan, random));
   DAYMARK_CHECK(make_folder(options.out));
-  DAYMARK_CHECK(write_text(options.file("request.json"), request.dump(2) + "\n", FileMode::secret));
+  DAYMARK_CHECK(
+      write_text(options.file("request.json"), print_json(request, 2) + "\n", FileMode::secret));
   return request;
 }
 
@@ -90,7 +92,7 @@ void print_next_steps(const ProbeOptions& options, const Session& session) {
 std::string print_entries(const nlohmann::json& entries) {
   std::vector<std::string> lines;
   for (const nlohmann::json& entry : entries)
-    lines.push_back(entry.dump());
+    lines.push_back(print_json(entry));
   return fmt::format("[{}]\n", fmt::join(lines, ",\n"));
 }
 

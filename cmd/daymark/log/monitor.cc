@@ -8,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/monitor/log_watcher.h"
 #include "daymark/net/clock_follower.h"
@@ -62,8 +63,7 @@ Outcome<Exit> watch_once(monitor::LogWatcher& watch, Clock& clock, const Session
   nlohmann::ordered_json list = nlohmann::ordered_json::array();
   std::string text;
   for (const monitor::Alarm& alarm : alarms) {
-    list.push_back(
-        nlohmann::ordered_json::parse(monitor::to_json(alarm, clock.now(), session.language())));
+    list.push_back(printed_json(monitor::to_json(alarm, clock.now(), session.language())));
     text += monitor::to_text(alarm, clock.now(), session.language());
   }
   const tlog::TreeHead head = watch.head();

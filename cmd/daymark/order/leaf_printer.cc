@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/order/batch_summary.h"
 
@@ -28,7 +29,7 @@ nlohmann::ordered_json terms_json(const order::Leaf& leaf) {
 LeafPrinter::LeafPrinter(const std::string& file, const authority::AuthorityClient& server,
                          const order::Charter& charter, const Session& session)
     : session_(session), geofences_(server, charter, data_path("borders/countries.txt")) {
-  const std::string name = nlohmann::json(file).dump();
+  const std::string name = print_json(nlohmann::json(file));
   if (session_.json()) fmt::print("{{\"file\": {}, \"leaves\": [", name);
 }
 
@@ -46,7 +47,7 @@ Outcome<void> LeafPrinter::print(const order::Leaf& leaf) {
     if (licence) item["terms"] = terms_json(leaf);
     if (geofence != nullptr)
       item["terms"]["geofence"] = client::geofence_json(leaf.fence, *geofence);
-    fmt::print("{}\n  {}", count_ == 0 ? "" : ",", item.dump());
+    fmt::print("{}\n  {}", count_ == 0 ? "" : ",", print_json(item));
   } else {
     fmt::print("{} {} {}{}\n", chip, leaf.id,
                licence ? order::describe_licence(leaf, Language::english,

@@ -25,7 +25,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
@@ -111,7 +111,7 @@ Outcome<std::string> plain_terms(const DraftOptions& options) {
   const nlohmann::json terms{{"validity_s", validity.value / 1000},
                              {"allowance_teraops", options.allowance},
                              {"cluster_max", options.cluster}};
-  return terms.dump();
+  return print_json(terms);
 }
 
 Outcome<std::string> licence_terms(const DraftOptions& options) {
@@ -241,7 +241,7 @@ Outcome<order::Timing> logged_suspension(ByteView file, const nlohmann::json& an
                                          const authority::AuthorityClient& server) {
   DAYMARK_TRY(const auto parsed, authority::parse_file(file));
   if (parsed->order.kind != order::OrderKind::suspend) return refuse(errc::order_kind, "order");
-  DAYMARK_TRY(const std::string text, about(internal::text_member(answer, "logged_at"), "answer"));
+  DAYMARK_TRY(const std::string text, about(required_text_field(answer, "logged_at"), "answer"));
   DAYMARK_TRY(const UnixMillis logged_at, about(from_rfc3339(text), "answer"));
   DAYMARK_TRY(const std::string encoded,
               server.get("/charter?hash=" + to_hex(parsed->order.charter)));
@@ -253,7 +253,7 @@ Outcome<order::Timing> logged_suspension(ByteView file, const nlohmann::json& an
 std::string acceptance_text(const nlohmann::json& answer) {
   const auto member = [&](const char* name) {
     const auto value = answer.value(name, nlohmann::json());
-    return value.is_string() ? value.get<std::string>() : value.dump();
+    return value.is_string() ? value.get<std::string>() : print_json(value);
   };
   std::string out = answer.value("logged_at", nlohmann::json()).is_string()
                         ? fmt::format("logged as entry {} at {}; takes effect at {}",
@@ -278,7 +278,7 @@ Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access, boo
     DAYMARK_CHECK(guard_order_geofences(client, *file, {.ends = ends_fence}, ended, session));
   }
   DAYMARK_TRY(const std::string answer, client.submit(bytes));
-  DAYMARK_TRY(const nlohmann::json document, about(internal::parse_json(answer), client.url()));
+  DAYMARK_TRY(const nlohmann::json document, about(parse_json(answer), client.url()));
   if (!document.is_object()) return refuse(errc::json_malformed, client.url());
   const Outcome<order::Timing> timing = logged_suspension(bytes, document, client);
   if (!timing) {

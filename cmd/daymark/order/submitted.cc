@@ -11,7 +11,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/content_writer.h"
 
@@ -89,7 +89,7 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
                   "appeal, and to contest a denial, run `daymark chip restore GPU`");
   }
   DAYMARK_TRY(const std::string answer, std::move(submitted));
-  DAYMARK_TRY(const nlohmann::json said, about(internal::parse_json(answer), "authority"));
+  DAYMARK_TRY(const nlohmann::json said, about(parse_json(answer), "authority"));
   const auto stated = client::fetch_submitted_order(client, source.order);
   const UnixMillis logged = from_rfc3339(said.value("logged_at", "")).value_or(UnixMillis{});
   const bool is_over = stated && stated->is_suspension && stated->end != stated->appeal_end &&
@@ -116,7 +116,7 @@ Outcome<Exit> show_timeline(const std::string& order, const AuthorityAccess& acc
                   "no submitted order has this hash; for proposals, run `daymark inbox`");
   }
   DAYMARK_TRY(const std::string body, std::move(answer));
-  DAYMARK_TRY(const nlohmann::json view, about(internal::parse_json(body), client.url() + path));
+  DAYMARK_TRY(const nlohmann::json view, about(parse_json(body), client.url() + path));
   session.print_text(body, view.is_object() ? timeline_text(view, client) : body);
   return Exit::success;
 }

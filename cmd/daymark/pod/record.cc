@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/cluster/log_verifier.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/gate/cluster/allocation_files.h"
@@ -79,7 +80,7 @@ Outcome<Exit> verify_pods(const VerifyPodsOptions& options, const Session& sessi
   const bool is_known = known.signer.has_value();
   const char* const result = !is_valid ? "refused" : is_known ? "verified" : "consistent";
   nlohmann::ordered_json json{{"result", result}};
-  json.update(nlohmann::ordered_json::parse(cluster::to_json(*verified, session.language())));
+  json.update(printed_json(cluster::to_json(*verified, session.language())));
   std::string text = cluster::to_text(*verified, session.language()) + result;
   if (is_valid && !is_known) {
     text +=

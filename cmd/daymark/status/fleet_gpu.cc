@@ -5,7 +5,7 @@
 #include "status/phrases.h"
 #include "status/text.h"
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/node/health/diagnosis.h"
 
@@ -18,7 +18,7 @@ nlohmann::json record_part(const nlohmann::json& object, const char* name) {
 }
 
 std::string record_text(const nlohmann::json& object, const char* name) {
-  return sanitise(internal::text_member(object, name).value_or(""));
+  return sanitise(required_text_field(object, name).value_or(""));
 }
 
 UnixMillis record_time(const nlohmann::json& object, const char* name) {

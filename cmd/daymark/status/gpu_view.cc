@@ -8,6 +8,7 @@
 
 #include "daymark/agent/transport.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/net/errors.h"
 #include "daymark/node/gpu_status.h"
 #include "daymark/node/health/diagnosis.h"
@@ -36,7 +37,7 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
               ask_tpm_verdict(socket, tpm, session.clock()->now()));
   const bool bound = verdict.verdict == evidence::Verdict::genuine;
   document["level"] = bound ? "L2" : "L0";
-  document["evidence"] = Json::parse(evidence::to_json(verdict));
+  document["evidence"] = printed_json(evidence::to_json(verdict));
   if (!bound) {
     return ShownLevel{std::move(document), status_phrase::level_l0.format(
                                                language, sentence(verdict.reason.code, language))};
@@ -90,7 +91,7 @@ Outcome<health::GpuFacts> query_governor(const std::string& socket, const Sessio
 
 Json gpu_json(const health::GpuFacts& gpu) {
   if (!gpu.state) return {{"chip", gpu.chip.id}, {"state", "unreachable"}};
-  Json out = Json::parse(agent::agent_state_json(*gpu.state));
+  Json out = printed_json(agent::agent_state_json(*gpu.state));
   out["pending_reason"] = nullptr;
   if (is_pending(*gpu.state))
     out["pending_reason"] = in_language(health::pending_text(gpu), Language::english);

@@ -16,7 +16,7 @@
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/governor/errors.h"
 #include "daymark/node/gpu_status.h"
 #include "daymark/node/health/order_lookup.h"
@@ -134,7 +134,7 @@ Outcome<Exit> explain_fleet_gpu(const WhyOptions& options, const Session& sessio
   DAYMARK_TRY(const std::string id, chip_id_of(options.chip, options.authority));
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string body, client.get("/chips/" + id));
-  DAYMARK_TRY(const nlohmann::json record, about(internal::parse_json(body), client.url()));
+  DAYMARK_TRY(const nlohmann::json record, about(parse_json(body), client.url()));
   GpuView view = fleet_gpu_view(record, session.clock()->now(), session.language());
   add_open_case(view, client, id, session.language());
   add_future(view, client, id, session.language());

@@ -6,6 +6,7 @@
 #include "daymark/audit/bmc/bmc_recording.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::cli {
@@ -32,7 +33,7 @@ Outcome<Exit> record_one_bmc(const RecordBmcOptions& options, const Session& ses
   SystemClock clock;
   bmc::RedfishClient client = client_for(bmcs.front(), options.bmcs.ca_file, timeout, clock);
   DAYMARK_TRY(const bmc::BmcRecording recording, record_bmc(client, bmcs.front()));
-  DAYMARK_CHECK(write_text(options.out, recording.resources.dump(1) + "\n"));
+  DAYMARK_CHECK(write_text(options.out, print_json(recording.resources, 1) + "\n"));
   for (const Failure& failure : recording.unread)
     session.log(describe(failure, session.language()));
   session.print({{"file", options.out},

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/model/impact/number_format.h"
 #include "daymark/net/signals.h"
 #include "daymark/redteam/threats/fleet_simulation.h"
@@ -102,8 +103,7 @@ Outcome<Exit> run_fleet(TwinFleetOptions options, const Session& session) {
     const std::string picture = report::plot_svg(twin::load_plot(outcome));
     DAYMARK_CHECK(write_file(options.drawing.svg, bytes_of(picture)));
   }
-  print_summarized(fleet_summary(outcome),
-                   nlohmann::ordered_json::parse(twin::outcome_to_json(outcome)),
+  print_summarized(fleet_summary(outcome), printed_json(twin::outcome_to_json(outcome)),
                    twin::to_text(outcome, replay_of(options, plan)), session, options.fleet.report);
   return exit_of(outcome.breaches.empty());
 }

@@ -8,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/catalog/compare.h"
 #include "daymark/catalog/licence_request.h"
 #include "daymark/catalog/summary.h"
@@ -50,8 +51,7 @@ Outcome<Exit> judge_licence(LicenceOptions options, const Session& session) {
     const std::string title = text.substr(0, text.find('\n'));
     DAYMARK_CHECK(write_text(options.svg, report::bars_svg(limits_chart(verdict, title))));
   }
-  nlohmann::ordered_json document =
-      nlohmann::ordered_json::parse(catalog::to_json(options.request, verdict));
+  nlohmann::ordered_json document = printed_json(catalog::to_json(options.request, verdict));
   document["notice"] = rules_notice;
   print_summarized(catalog::summary_of(options.request, verdict), document,
                    text + rules_notice + "\n", session);

@@ -7,6 +7,7 @@
 #include "common/data_files.h"
 
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/catalog/names.h"
 #include "daymark/model/impact/job_summary.h"
 #include "daymark/model/throughput/step_print.h"
@@ -29,8 +30,7 @@ Outcome<Exit> print_step(const TrainingOptions& options, const Session& session)
   DAYMARK_TRY(report.work, chosen_work(options));
   DAYMARK_TRY(report.step, throughput::best_step(report.training, options.layout, report.work));
   DAYMARK_TRY(const auto runs, chosen_runs(options.machine));
-  print_summarized(impact::step_summary(report, runs),
-                   nlohmann::ordered_json::parse(throughput::to_json(report)),
+  print_summarized(impact::step_summary(report, runs), printed_json(throughput::to_json(report)),
                    throughput::to_text(report), session);
   return Exit::success;
 }
@@ -41,8 +41,7 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
   DAYMARK_TRY(report.work.format, throughput::format_named(options.format));
   DAYMARK_TRY(report.system, chosen_machine(options.machine));
   DAYMARK_TRY(report.serving, throughput::best_serving(report.system, options.layout, report.work));
-  print_summarized(impact::serving_summary(report),
-                   nlohmann::ordered_json::parse(throughput::to_json(report)),
+  print_summarized(impact::serving_summary(report), printed_json(throughput::to_json(report)),
                    throughput::to_text(report), session);
   return Exit::success;
 }

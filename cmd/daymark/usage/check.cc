@@ -14,6 +14,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/basis.h"
 #include "daymark/usage/billing/proof_format.h"
 #include "daymark/usage/disclosure/proof_signers.h"
@@ -50,7 +51,7 @@ std::string usage_topic(const usage::Statement& statement, Language language) {
 
 void print_checked(const usage::UsageProof& proof, const usage::Statement& statement,
                    const usage::SignerComparison& signers, const Session& session) {
-  auto json = nlohmann::ordered_json::parse(usage::to_json(statement));
+  auto json = printed_json(usage::to_json(statement));
   json["result"] = signers.all_trusted ? "verified" : "consistent";
   json["missing"] = signers.missing;
   const evidence::Basis basis = usage::basis_of(proof, statement, signers);

@@ -14,6 +14,7 @@
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/errors.h"
 #include "daymark/crypto/key_file.h"
@@ -161,7 +162,7 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
         sanitise(fmt::format("{}", fmt::join(written->accounts, ", ")))));
   }
   if (session.json()) {
-    auto json = nlohmann::ordered_json::parse(to_json(statement, language));
+    auto json = printed_json(to_json(statement, language));
     json["files"] = files;
     session.print(json, "");
   } else {

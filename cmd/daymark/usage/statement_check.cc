@@ -7,6 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/order/errors.h"
 #include "daymark/report/statement_page.h"
@@ -38,7 +39,7 @@ Exit print_checked_statement(const billing::Statement& statement, bool is_truste
   const Language language = session.language();
   if (session.json()) {
     nlohmann::ordered_json json{{"result", is_trusted ? "verified" : "consistent"}};
-    json.update(nlohmann::ordered_json::parse(to_json(statement, language)));
+    json.update(printed_json(to_json(statement, language)));
     session.print(json, "");
   } else {
     const Phrase& trusted =

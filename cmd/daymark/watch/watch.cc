@@ -13,6 +13,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/log.h"
 #include "daymark/base/mutex.h"
 #include "daymark/crypto/key_file.h"
@@ -187,9 +188,7 @@ class WatchRun {
       out.destinations["command"] = watch::command_destination(options_.command, out.directory);
     if (options_.once) return {};
     out.destinations["output"] = [is_json = session_.json()](const nlohmann::json& one) {
-      fmt::print("{}",
-                 is_json ? one.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace) + "\n"
-                         : watch::notification_text(one));
+      fmt::print("{}", is_json ? print_json(one) + "\n" : watch::notification_text(one));
       std::fflush(stdout);
       return Outcome<void>{};
     };

@@ -1,6 +1,6 @@
 #include "daymark/authority/follower.h"
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/order/kind.h"
 
 namespace daymark::authority {
@@ -24,7 +24,7 @@ Outcome<std::size_t> Follower::catch_up() {
 }
 
 Outcome<bool> Follower::take(const std::string& item) {
-  DAYMARK_TRY(const auto order, about(internal::parse_json(item), leader_.url()));
+  DAYMARK_TRY(const auto order, about(parse_json(item), leader_.url()));
   const std::string hash = order.value("hash", std::string());
   const bool licence =
       order.value("kind", std::string()) == order::name_of(order::OrderKind::license);

@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/beacon/errors.h"
 #include "daymark/net/endpoint.h"
 

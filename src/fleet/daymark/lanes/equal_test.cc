@@ -6,7 +6,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/lanes/lanes_testing.h"
 
 namespace daymark::lanes {
@@ -42,7 +42,7 @@ void flip(ByteArray<N>& bytes, std::size_t bit) {
 std::vector<Signed> wycheproof() {
   const std::string text =
       read_text(DAYMARK_SOURCE_DIR "/tests/vectors/crypto/ed25519_test.json").value();
-  const auto file = daymark::internal::parse_json(text).value();
+  const auto file = parse_json(text).value();
   std::vector<Signed> out;
   for (const auto& group : file["testGroups"]) {
     const auto key = from_hex_fixed<32>(group["publicKey"]["pk"].get<std::string>()).value();

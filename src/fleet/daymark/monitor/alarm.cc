@@ -3,9 +3,9 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::monitor {
@@ -64,7 +64,7 @@ std::string to_json(const Alarm& alarm, UnixMillis now, Language language) {
   out["cause"] = alarm.cause ? named(*alarm.cause, language) : Json(nullptr);
   if (alarm.order) add_order(out, *alarm.order, now);
   out["evidence"] = alarm.evidence;
-  return out.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return print_json(out);
 }
 
 std::string to_text(const Alarm& alarm, UnixMillis now, Language language) {

@@ -1,8 +1,8 @@
-#include "daymark/base/json_node.h"
-
 #include <array>
 
 #include <gtest/gtest.h>
+
+#include "daymark/base/json.h"
 
 namespace daymark {
 namespace {

@@ -1,7 +1,8 @@
+#include "daymark/base/json.h"
+
 #include <gtest/gtest.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_source_internal.h"
 
 namespace daymark::internal {
 namespace {
@@ -70,11 +71,11 @@ TEST(Json, ShowsValues) {
 TEST(Json, FindsMembers) {
   const auto value = parse_json(R"({"name": "x", "number": 1})");
   ASSERT_TRUE(value);
-  EXPECT_EQ(text_member(*value, "name"), "x");
-  EXPECT_FALSE(text_member(*value, "number"));
-  EXPECT_FALSE(text_member(*value, "none"));
-  EXPECT_FALSE(text_member(nlohmann::json::array(), "name"));
-  EXPECT_EQ(**member(*value, "number"), 1);
+  EXPECT_EQ(required_text_field(*value, "name"), "x");
+  EXPECT_FALSE(required_text_field(*value, "number"));
+  EXPECT_FALSE(required_text_field(*value, "none"));
+  EXPECT_FALSE(required_text_field(nlohmann::json::array(), "name"));
+  EXPECT_EQ(**required_field(*value, "number"), 1);
 }
 
 }  // namespace

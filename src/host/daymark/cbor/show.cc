@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/head_internal.h"
 #include "daymark/cbor/show_internal.h"
 
@@ -157,7 +158,7 @@ class Walk {
     json out = json::object();
     for (std::uint64_t i = 0; has_next(head, i); ++i) {
       const json key = value();
-      out[key.is_string() ? key.get<std::string>() : key.dump()] = value();
+      out[key.is_string() ? key.get<std::string>() : print_json(key)] = value();
     }
     return out;
   }
@@ -186,7 +187,7 @@ class Walk {
     if (head.indefinite()) return bracketed(head, "(", ")", [this] { return text(); });
     const ByteView bytes = take_bytes(head.argument);
     if (head.major == major_bytes) return fmt::format("h'{}'", to_hex(bytes));
-    return json(std::string(text_of(bytes))).dump();
+    return print_json(json(std::string(text_of(bytes))));
   }
 
   template <class Entry>

@@ -1,7 +1,7 @@
 // order_to_json.
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/order/carried.h"
 #include "daymark/order/carried_text.h"
@@ -116,7 +116,7 @@ OrderedJson signers_json(const OrderView& view) {
 }  // namespace
 
 std::string carried_to_json(ByteView carried) {
-  return carried_json(carried).dump();
+  return print_json(carried_json(carried));
 }
 
 std::string order_to_json(const OrderView& view) {
@@ -143,7 +143,7 @@ std::string order_to_json(const OrderView& view) {
     out["logged"] = to_rfc3339(*view.logged_at);
     out["binds"] = to_rfc3339(binding_time(order, view.charter->bounds, *view.logged_at));
   }
-  return out.dump(2) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 }  // namespace daymark::order

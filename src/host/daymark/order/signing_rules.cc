@@ -4,7 +4,7 @@
 #include <array>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/geofence.h"
 

@@ -4,7 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/cbor/show_internal.h"
 
@@ -53,11 +53,11 @@ bool is_vector(const json& vector) {
 }  // namespace
 
 Result<ConformanceCount> run_cbor_conformance(std::string_view text) {
-  DAYMARK_TRY(const json file, daymark::internal::parse_json(text));
+  DAYMARK_TRY(const json file, parse_json(text));
   if (!file.is_array()) return fail(errc::json_malformed);
   ConformanceCount count;
   for (const json& vector : file) {
-    DAYMARK_TRY(const std::string hex, daymark::internal::text_member(vector, "hex"));
+    DAYMARK_TRY(const std::string hex, required_text_field(vector, "hex"));
     DAYMARK_TRY(const std::vector<Byte> item, from_hex(hex));
     if (!is_vector(vector)) return fail(errc::json_malformed);
     const std::string fault = fault_of(item, vector);

@@ -5,7 +5,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/conformance/tokens_internal.h"
 #include "daymark/evidence/errors.h"
@@ -21,16 +21,16 @@ using nlohmann::json;
 /// A coordinate as base64url ("x") or hexadecimal ("x_hex").
 Result<std::vector<Byte>> example_coordinate(const json& key, const std::string& name) {
   if (key.contains(name)) {
-    DAYMARK_TRY(const std::string text, internal::text_member(key, name.c_str()));
+    DAYMARK_TRY(const std::string text, required_text_field(key, name.c_str()));
     return from_base64url(text);
   }
-  DAYMARK_TRY(const std::string text, internal::text_member(key, (name + "_hex").c_str()));
+  DAYMARK_TRY(const std::string text, required_text_field(key, (name + "_hex").c_str()));
   return from_hex(text);
 }
 
 Result<VerifyingKey> example_key(const json& signer) {
-  DAYMARK_TRY(const json* const key, internal::member(signer, "key"));
-  DAYMARK_TRY(const std::string curve, internal::text_member(*key, "crv"));
+  DAYMARK_TRY(const json* const key, required_field(signer, "key"));
+  DAYMARK_TRY(const std::string curve, required_text_field(*key, "crv"));
   DAYMARK_TRY(const auto x, example_coordinate(*key, "x"));
   if (curve == "Ed25519") return VerifyingKey::from_coordinates(KeyKind::ed25519, x, {});
   const auto y = example_coordinate(*key, "y");
@@ -52,28 +52,28 @@ struct CoseExample {
 
 Result<void> read_signers_of(const json& input, const json& between, CoseExample& out) {
   if (input.contains("sign0")) {
-    DAYMARK_TRY(const std::string hex, internal::text_member(between, "ToBeSign_hex"));
+    DAYMARK_TRY(const std::string hex, required_text_field(between, "ToBeSign_hex"));
     out.signers = {input["sign0"]};
     out.signed_hex = {hex};
     return ok();
   }
-  DAYMARK_TRY(const json* const list, internal::member(input["sign"], "signers"));
-  DAYMARK_TRY(const json* const hashed, internal::member(between, "signers"));
+  DAYMARK_TRY(const json* const list, required_field(input["sign"], "signers"));
+  DAYMARK_TRY(const json* const hashed, required_field(between, "signers"));
   for (const json& signer : *list)
     out.signers.push_back(signer);
   for (const json& one : *hashed) {
-    DAYMARK_TRY(out.signed_hex.emplace_back(), internal::text_member(one, "ToBeSign_hex"));
+    DAYMARK_TRY(out.signed_hex.emplace_back(), required_text_field(one, "ToBeSign_hex"));
   }
   return out.signers.size() == out.signed_hex.size() ? ok() : fail(errc::json_malformed);
 }
 
 Result<CoseExample> read_example(const json& file) {
   CoseExample out;
-  DAYMARK_TRY(const json* const input, internal::member(file, "input"));
-  DAYMARK_TRY(const json* const between, internal::member(file, "intermediates"));
-  DAYMARK_TRY(const json* const output, internal::member(file, "output"));
+  DAYMARK_TRY(const json* const input, required_field(file, "input"));
+  DAYMARK_TRY(const json* const between, required_field(file, "intermediates"));
+  DAYMARK_TRY(const json* const output, required_field(file, "output"));
   DAYMARK_CHECK(read_signers_of(*input, *between, out));
-  DAYMARK_TRY(const std::string hex, internal::text_member(*output, "cbor"));
+  DAYMARK_TRY(const std::string hex, required_text_field(*output, "cbor"));
   DAYMARK_TRY(out.message, from_hex(hex));
   out.must_fail = file.contains("fail") && file["fail"] == true;
   out.untagged = input->contains("failures") && (*input)["failures"].contains("RemoveCBORTag");
@@ -82,7 +82,7 @@ Result<CoseExample> read_example(const json& file) {
 
 Result<std::vector<Byte>> external_of(const json& signer) {
   if (!signer.contains("external")) return std::vector<Byte>{};
-  DAYMARK_TRY(const std::string hex, internal::text_member(signer, "external"));
+  DAYMARK_TRY(const std::string hex, required_text_field(signer, "external"));
   return from_hex(hex);
 }
 
@@ -130,22 +130,22 @@ Result<void> verify_example(const CoseExample& example) {
 
 /// One group of Wycheproof: a key, how signatures are written, and cases.
 Result<void> run_group(const json& group, ConformanceCount& count) {
-  DAYMARK_TRY(const std::string type, internal::text_member(group, "type"));
-  DAYMARK_TRY(const std::string der, internal::text_member(group, "publicKeyDer"));
+  DAYMARK_TRY(const std::string type, required_text_field(group, "type"));
+  DAYMARK_TRY(const std::string der, required_text_field(group, "publicKeyDer"));
   DAYMARK_TRY(const auto spki, from_hex(der));
   DAYMARK_TRY(const VerifyingKey key, VerifyingKey::from_spki(spki));
   constexpr std::array<std::string_view, 3> hashes{"SHA-256", "SHA-384", "SHA-512"};
   const auto kind = static_cast<std::size_t>(key.kind());
   const bool plain = type == "EcdsaP1363Verify";
-  DAYMARK_TRY(const std::string hash, internal::text_member(group, "sha"));
-  DAYMARK_TRY(const json* const tests, internal::member(group, "tests"));
+  DAYMARK_TRY(const std::string hash, required_text_field(group, "sha"));
+  DAYMARK_TRY(const json* const tests, required_field(group, "tests"));
   if ((!plain && type != "EcdsaVerify") || kind >= hashes.size() || hash != hashes.at(kind)) {
     return fail(errc::json_malformed);
   }
   for (const json& test : *tests) {
-    DAYMARK_TRY(const std::string message_hex, internal::text_member(test, "msg"));
-    DAYMARK_TRY(const std::string signature_hex, internal::text_member(test, "sig"));
-    DAYMARK_TRY(const std::string expected, internal::text_member(test, "result"));
+    DAYMARK_TRY(const std::string message_hex, required_text_field(test, "msg"));
+    DAYMARK_TRY(const std::string signature_hex, required_text_field(test, "sig"));
+    DAYMARK_TRY(const std::string expected, required_text_field(test, "result"));
     DAYMARK_TRY(const auto message, from_hex(message_hex));
     DAYMARK_TRY(const auto signature, from_hex(signature_hex));
     const bool valid =
@@ -177,7 +177,7 @@ Outcome<ConformanceCount> run_ecdsa_conformance(const std::string& path) {
   ConformanceCount count;
   for (const std::string& file : vector_files(path, ".json")) {
     DAYMARK_TRY(const json vector, read_json_vector(file));
-    DAYMARK_TRY(const json* const groups, internal::member(vector, "testGroups"));
+    DAYMARK_TRY(const json* const groups, required_field(vector, "testGroups"));
     for (const json& group : *groups)
       DAYMARK_CHECK(about(run_group(group, count), file));
   }

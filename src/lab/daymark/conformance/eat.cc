@@ -7,7 +7,7 @@
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/conformance/tokens_internal.h"

@@ -7,15 +7,13 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 
 namespace daymark::crypto {
 
 namespace {
 
-using daymark::internal::member;
-using daymark::internal::text_member;
 using nlohmann::json;
 
 constexpr std::array<std::string_view, 5> refused_flags{
@@ -46,17 +44,17 @@ void judge(const Case& test, bool expected, ConformanceCount& count) {
 }
 
 Result<std::vector<Byte>> hex_member(const json& object, const char* name) {
-  DAYMARK_TRY(const std::string text, text_member(object, name));
+  DAYMARK_TRY(const std::string text, required_text_field(object, name));
   return from_hex(text);
 }
 
 Result<void> run_wycheproof_test(const json& test, const std::vector<Byte>& key,
                                  ConformanceCount& count) {
-  DAYMARK_TRY(const json* const id, member(test, "tcId"));
+  DAYMARK_TRY(const json* const id, required_field(test, "tcId"));
   DAYMARK_TRY(std::vector<Byte> message, hex_member(test, "msg"));
   DAYMARK_TRY(std::vector<Byte> signature, hex_member(test, "sig"));
-  DAYMARK_TRY(const std::string result, text_member(test, "result"));
-  const Case one{"tcId " + id->dump(), key, std::move(message), std::move(signature)};
+  DAYMARK_TRY(const std::string result, required_text_field(test, "result"));
+  const Case one{"tcId " + print_json(*id), key, std::move(message), std::move(signature)};
   if (result == "acceptable") {
     ++count.passed;
     return ok();
@@ -68,11 +66,11 @@ Result<void> run_wycheproof_test(const json& test, const std::vector<Byte>& key,
 
 Result<ConformanceCount> run_wycheproof(const json& file) {
   ConformanceCount count;
-  DAYMARK_TRY(const json* const groups, member(file, "testGroups"));
+  DAYMARK_TRY(const json* const groups, required_field(file, "testGroups"));
   for (const json& group : *groups) {
-    DAYMARK_TRY(const json* const public_key, member(group, "publicKey"));
+    DAYMARK_TRY(const json* const public_key, required_field(group, "publicKey"));
     DAYMARK_TRY(const std::vector<Byte> key, hex_member(*public_key, "pk"));
-    DAYMARK_TRY(const json* const tests, member(group, "tests"));
+    DAYMARK_TRY(const json* const tests, required_field(group, "tests"));
     for (const json& test : *tests)
       DAYMARK_CHECK(run_wycheproof_test(test, key, count));
   }
@@ -81,7 +79,7 @@ Result<ConformanceCount> run_wycheproof(const json& file) {
 
 /// Our verdict from the flags of a CCTV case, which are null where there are none.
 Result<bool> accepted_by_flags(const json& test) {
-  DAYMARK_TRY(const json* const flags, member(test, "flags"));
+  DAYMARK_TRY(const json* const flags, required_field(test, "flags"));
   if (flags->is_null()) return true;
   if (!flags->is_array()) return fail(errc::json_malformed);
   const auto refused = [](const json& flag) {
@@ -93,13 +91,13 @@ Result<bool> accepted_by_flags(const json& test) {
 Result<ConformanceCount> run_cctv(const json& file) {
   ConformanceCount count;
   for (const json& test : file) {
-    DAYMARK_TRY(const json* const number, member(test, "number"));
+    DAYMARK_TRY(const json* const number, required_field(test, "number"));
     DAYMARK_TRY(std::vector<Byte> key, hex_member(test, "key"));
-    DAYMARK_TRY(const std::string message, text_member(test, "msg"));
+    DAYMARK_TRY(const std::string message, required_text_field(test, "msg"));
     DAYMARK_TRY(std::vector<Byte> signature, hex_member(test, "sig"));
     DAYMARK_TRY(const bool expected, accepted_by_flags(test));
     const ByteView bytes = bytes_of(message);
-    judge({"number " + number->dump(),
+    judge({"number " + print_json(*number),
            std::move(key),
            {bytes.begin(), bytes.end()},
            std::move(signature)},
@@ -111,7 +109,7 @@ Result<ConformanceCount> run_cctv(const json& file) {
 }  // namespace
 
 Result<ConformanceCount> run_ed25519_conformance(std::string_view text) {
-  DAYMARK_TRY(const json file, daymark::internal::parse_json(text));
+  DAYMARK_TRY(const json file, parse_json(text));
   return file.is_array() ? run_cctv(file) : run_wycheproof(file);
 }
 

@@ -7,7 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/conformance/evidence.h"
 #include "daymark/conformance/fields_internal.h"
@@ -378,7 +378,7 @@ std::optional<std::string> VectorFolder::text(std::string_view file) const {
 std::optional<nlohmann::json> VectorFolder::json(std::string_view file) const {
   const auto content = text(file);
   if (!content) return std::nullopt;
-  auto parsed = internal::parse_json(*content);
+  auto parsed = parse_json(*content);
   if (!parsed) return std::nullopt;
   return *std::move(parsed);
 }
@@ -401,8 +401,8 @@ void add_case(ConformanceCount& count, std::string_view name, Errc expected, Err
 
 void add_equal(ConformanceCount& count, std::string_view name, const nlohmann::json& expected,
                const nlohmann::json& found) {
-  count.add(expected == found,
-            fmt::format("{}: expected {}, found {}", name, expected.dump(), found.dump()));
+  count.add(expected == found, fmt::format("{}: expected {}, found {}", name, print_json(expected),
+                                           print_json(found)));
 }
 
 Outcome<ConformanceCount> run_nvidia_conformance(std::string_view topic,

@@ -7,7 +7,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/conformance/tokens_internal.h"
 
 namespace daymark::evidence {
@@ -57,7 +57,7 @@ std::vector<std::string> vector_files(const std::string& path, std::string_view 
 
 Outcome<nlohmann::json> read_json_vector(const std::string& file) {
   DAYMARK_TRY(const std::string text, read_text(file));
-  return about(internal::parse_json(text), file);
+  return about(parse_json(text), file);
 }
 
 std::string_view verdict_name(const Result<void>& verdict) {

@@ -4,8 +4,8 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/report/svg.h"
 
@@ -124,7 +124,7 @@ std::string to_json(const AttackReport& report) {
                            {"may_pass", row.may_pass},
                            {"as_promised", row.as_promised()}});
   }
-  return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const AttackReport& report) {

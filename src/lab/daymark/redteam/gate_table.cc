@@ -2,8 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/redteam/gate_attacks.h"
 
@@ -32,8 +31,9 @@ std::string to_json(const GateReport& report) {
                     {"answer", row.answer},
                     {"as_promised", row.as_promised()}});
   }
-  return nlohmann::ordered_json{{"as_promised", report.as_promised()}, {"rows", std::move(list)}}
-             .dump(2) +
+  return print_json(nlohmann::ordered_json{{"as_promised", report.as_promised()},
+                                           {"rows", std::move(list)}},
+                    2) +
          "\n";
 }
 

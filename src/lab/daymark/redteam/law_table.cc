@@ -1,7 +1,7 @@
 // What came of attacks on the law, for people and machines.
 #include <fmt/format.h>
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/redteam/law_attacks.h"
@@ -36,7 +36,8 @@ std::string to_json(std::span<const LawRow> rows) {
     if (row.stopped_after) item["stopped_after_s"] = row.stopped_after->value / 1000;
     items.push_back(std::move(item));
   }
-  return nlohmann::ordered_json{{"as_promised", kept}, {"rows", std::move(items)}}.dump(2) + "\n";
+  return print_json(nlohmann::ordered_json{{"as_promised", kept}, {"rows", std::move(items)}}, 2) +
+         "\n";
 }
 
 std::string to_text(std::span<const LawRow> rows) {

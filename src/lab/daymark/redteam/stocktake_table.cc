@@ -1,7 +1,7 @@
 // What came of cheats at a stocktake, for people and machines.
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/redteam/stocktake_attacks.h"
 #include "daymark/redteam/stocktake_halls.h"
@@ -38,13 +38,13 @@ std::string to_json(const StocktakeReport& report) {
       one["rules"][std::string(rule)] = count;
     rows.push_back(std::move(one));
   }
-  return nlohmann::ordered_json{{"as_promised", report.as_promised()},
-                                {"seed", report.seed},
-                                {"runs", report.runs},
-                                {"honest", report.honest},
-                                {"accused", report.accused},
-                                {"rows", std::move(rows)}}
-             .dump(2) +
+  return print_json(nlohmann::ordered_json{{"as_promised", report.as_promised()},
+                                           {"seed", report.seed},
+                                           {"runs", report.runs},
+                                           {"honest", report.honest},
+                                           {"accused", report.accused},
+                                           {"rows", std::move(rows)}},
+                    2) +
          "\n";
 }
 

@@ -1,10 +1,10 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/agent/agent.h"
 #include "daymark/agent/metering/metering_state.h"
 #include "daymark/agent/words.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 
 namespace daymark::agent {
 
@@ -113,7 +113,7 @@ std::string agent_state_json(const AgentState& state) {
       {"consistent", state.consistent},
       {"problems", problems_json(state.problems)}};
   // A problem's text can quote a server's response, which need not be UTF-8.
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 }  // namespace daymark::agent

@@ -1,6 +1,6 @@
 #include "daymark/agent/enrolment.h"
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/governor/errors.h"
 #include "daymark/order/order_file.h"
 #include "daymark/order/reviewed_signing.h"
@@ -71,9 +71,9 @@ Outcome<crypto::PublicKey> enrol_chip(const EnrolmentPeers& peers, const Enrolme
   if (!submitted && charter.edition >= order::Edition::third && add_carried(admission, authority))
     submitted = submit_enrolment(admission, charter, peers, signers);
   DAYMARK_TRY(const std::string answer, submitted);
-  DAYMARK_TRY(const auto document, about(internal::parse_json(answer), authority.url()));
+  DAYMARK_TRY(const auto document, about(parse_json(answer), authority.url()));
   DAYMARK_TRY(const std::string hash,
-              about(internal::text_member(document, "hash"), authority.url()));
+              about(required_text_field(document, "hash"), authority.url()));
   DAYMARK_TRY(const governor::OrderParts message, authority.message(hash));
   DAYMARK_TRY(const auto receipt, peers.chip->enrol(message, encoded));
   DAYMARK_CHECK(authority.post_receipt(receipt.bytes));

@@ -1,8 +1,8 @@
 // Formats a host audit as JSON and as text.
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/audit/host_audit.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/device/inventory_json_internal.h"
 
@@ -203,7 +203,7 @@ std::string to_json(const HostAudit& audit) {
                  {"warnings", audit.warnings},
                  {"levels", levels_json(audit)},
                  {"management", management_json(audit)}};
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const HostAudit& audit) {

@@ -2,9 +2,9 @@
 #include <utility>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/audit/driver_interface.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 
 namespace daymark::audit {
@@ -88,7 +88,7 @@ std::string to_json(const DriverInterface& driver) {
                       {"removed", driver_changes_json(driver.removed)},
                       {"changed", driver_changes_json(driver.changed)}};
   }
-  return out.dump(2);
+  return print_json(out, 2);
 }
 
 std::string to_text(const DriverInterface& driver, bool lists_changes) {

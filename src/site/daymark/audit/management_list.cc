@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/audit/errors.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::audit {
 

@@ -5,7 +5,7 @@
 
 #include "daymark/authority/client/client.h"
 #include "daymark/authority/protocol/gate_status.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/units.h"
 #include "daymark/node/installation/directory.h"
 

@@ -2,15 +2,13 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/agent/metering/metering_state.h"
 #include "daymark/agent/words.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::node {
@@ -18,7 +16,7 @@ namespace daymark::node {
 namespace {
 
 std::string reported_text(const nlohmann::json& object, const char* name) {
-  return internal::text_member(object, name).value_or("");
+  return required_text_field(object, name).value_or("");
 }
 
 std::uint64_t reported_count(const nlohmann::json& value) {
@@ -49,7 +47,7 @@ Outcome<agent::AgentState> query_gpu(governor::Client& governor) {
 
 void add_agent_report(const std::string& state_file, agent::AgentState& state) {
   constexpr std::size_t size_max = std::size_t{1} << 20U;
-  auto parsed = internal::parse_json(read_text(state_file, size_max).value_or(""));
+  auto parsed = parse_json(read_text(state_file, size_max).value_or(""));
   if (!parsed || reported_text(*parsed, "chip") != to_hex(state.chip.view())) return;
   nlohmann::json& report = *parsed;
   state.cycle = reported_count(report["cycle"]);

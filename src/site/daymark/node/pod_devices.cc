@@ -1,6 +1,6 @@
 #include "daymark/node/pod_devices.h"
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::node {
 

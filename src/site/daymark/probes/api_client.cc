@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/errors.h"
@@ -32,7 +32,7 @@ std::string explanation_in(const std::string& body) {
   std::string out;
   for (const char* const name : {"detail", "message", "errors", "params"}) {
     if (const auto part = error->find(name))
-      out += part->text().value_or(part->value().dump()) + " ";
+      out += part->text().value_or(print_json(part->value())) + " ";
   }
   return out;
 }
@@ -50,7 +50,7 @@ Outcome<JsonDocument> ApiClient::get(const std::string& path) const {
 }
 
 Outcome<JsonDocument> ApiClient::post(const std::string& path, const nlohmann::json& body) const {
-  return send("POST", path, body.dump());
+  return send("POST", path, print_json(body));
 }
 
 Outcome<void> ApiClient::pause(Millis span) const {

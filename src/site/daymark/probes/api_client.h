@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/net/http/http_client.h"
 #include "daymark/probes/network.h"
 

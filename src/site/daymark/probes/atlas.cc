@@ -3,8 +3,8 @@
 #include <set>
 
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/probes/results.h"
 #include "daymark/probes/address.h"
@@ -145,7 +145,7 @@ class Atlas final : public ProbeNetwork {
       if (number >= first_final_status || waited >= patience) {
         api_.log(
             fmt::format("measurement {} has {} results from {} scheduled probes; its status is {}",
-                        id, reported, expected, sanitise(status.value().dump())));
+                        id, reported, expected, sanitise(print_json(status.value()))));
         return Progress{measurement, results};
       }
       DAYMARK_CHECK(api_.pause(pause));

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/retry.h"
 #include "daymark/os/supervisor/process.h"
@@ -21,7 +22,7 @@ std::string field_of(const Json& notification, const char* name) {
 }
 
 std::string compact_json(const Json& value) {
-  return value.dump(-1, ' ', false, Json::error_handler_t::replace);
+  return print_json(value);
 }
 
 std::string headline_of(const Json& notification) {

@@ -6,7 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 
@@ -130,7 +130,7 @@ bool is_outbox_state(const Json& state) {
 
 Outcome<Json> read_outbox_state(const std::string& file) {
   DAYMARK_TRY(const std::string text, read_text(file, 256UL << 20U));
-  DAYMARK_TRY(Json state, about(internal::parse_json(text), file));
+  DAYMARK_TRY(Json state, about(parse_json(text), file));
   if (!is_outbox_state(state)) return refuse(errc::json_malformed, file);
   return state;
 }
@@ -226,8 +226,7 @@ void Outbox::commit(Json next) {
 Outcome<void> Outbox::save() {
   if (is_saved_) return {};
   // The reasons of orders are confidential.
-  DAYMARK_CHECK(write_text(file_, state_.dump(1, ' ', false, Json::error_handler_t::replace),
-                           FileMode::secret));
+  DAYMARK_CHECK(write_text(file_, print_json(state_, 1), FileMode::secret));
   is_saved_ = true;
   return {};
 }

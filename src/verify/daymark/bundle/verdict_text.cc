@@ -1,7 +1,7 @@
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/history.h"
 #include "daymark/bundle/phrases_internal.h"
@@ -82,17 +82,17 @@ std::string to_json(const BundleVerdict& verdict, Language language) {
   const Json reason{{"code", static_cast<unsigned>(verdict.reason)},
                     {"name", entry_of(verdict.reason).name},
                     {"text", sentence(verdict.reason, language)}};
-  return Json{{"verdict", name_of(verdict.result)},
-              {"reason", reason},
-              {"part", verdict.part.empty() ? Json(nullptr) : Json(verdict.part)},
-              {"charter", to_hex(verdict.charter)},
-              {"trial", verdict.trial && !verdict.metering_only},
-              {"metering_only", verdict.metering_only},
-              {"chip", verdict.chip.empty() ? Json(nullptr) : Json(verdict.chip)},
-              {"summary", summary_of(verdict, language)},
-              {"basis", to_json(history_of(verdict))},
-              {"statements", statements}}
-             .dump(2, ' ', false, nlohmann::json::error_handler_t::replace) +
+  return print_json(Json{{"verdict", name_of(verdict.result)},
+                         {"reason", reason},
+                         {"part", verdict.part.empty() ? Json(nullptr) : Json(verdict.part)},
+                         {"charter", to_hex(verdict.charter)},
+                         {"trial", verdict.trial && !verdict.metering_only},
+                         {"metering_only", verdict.metering_only},
+                         {"chip", verdict.chip.empty() ? Json(nullptr) : Json(verdict.chip)},
+                         {"summary", summary_of(verdict, language)},
+                         {"basis", to_json(history_of(verdict))},
+                         {"statements", statements}},
+                    2) +
          "\n";
 }
 

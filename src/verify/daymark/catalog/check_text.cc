@@ -3,8 +3,8 @@
 #include <vector>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/figure_text_internal.h"
@@ -169,7 +169,7 @@ std::string to_json(const SystemCheck& check) {
   out["deviations"] = deviations(check);
   out["source"] = check.system->from.source;
   out["source_date"] = check.system->from.date;
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 Outcome<std::string> show_text(const Catalog& catalog, std::string_view id, Language language) {
@@ -196,7 +196,7 @@ Outcome<std::string> show_json(const Catalog& catalog, std::string_view id) {
     }
     out[line.key] = {{"value", json_of(line.figure)}, {"unit", line.unit}};
   }
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::catalog

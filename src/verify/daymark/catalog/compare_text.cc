@@ -1,8 +1,8 @@
 #include <functional>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/catalog/compare.h"
 #include "daymark/catalog/figure_text_internal.h"
@@ -143,7 +143,7 @@ std::string to_json(const Comparison& comparison) {
         item[comparison.systems[i]->id] = value_json(row.values[i], row.values.back().figure());
     }
   }
-  return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::catalog

@@ -1,8 +1,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/licence_request.h"
@@ -69,7 +69,7 @@ std::string to_json(const LicenceRequest& request, const LicenceVerdict& verdict
   for (const LimitCheck& check : verdict.limits)
     out["limits"].push_back(limit_json(check));
   out["rules"] = verdict_json(verdict.rules);
-  return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::catalog

@@ -1,6 +1,6 @@
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/catalog/figure_text_internal.h"
 #include "daymark/catalog/phrasebook.h"
@@ -132,7 +132,7 @@ std::string to_json(const ChipStandings& chip) {
   out["standings"] = nlohmann::ordered_json::array();
   for (const RuleVerdict& verdict : chip.verdicts)
     out["standings"].push_back(verdict_json(verdict));
-  return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::catalog

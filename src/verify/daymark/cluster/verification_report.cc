@@ -1,9 +1,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/cluster/log_verifier.h"
 
@@ -63,7 +63,7 @@ std::string to_json(const Verification& verification, Language language) {
                  {"unbounded", verification.unbounded},
                  {"findings", std::move(findings)},
                  {"pods", std::move(pods)}};
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Verification& verification, Language language) {

@@ -1,9 +1,9 @@
 // Prints a dossier as JSON and as text.
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_width.h"
 #include "daymark/base/time.h"
@@ -256,9 +256,7 @@ std::string problems_in_words(const Exhibit& exhibit, Language language) {
 }  // namespace
 
 std::string to_json(const Dossier& dossier, Language language) {
-  return Printer(dossier, language)
-      .document()
-      .dump(2, ' ', false, OrderedJson::error_handler_t::replace);
+  return print_json(Printer(dossier, language).document(), 2);
 }
 
 std::string to_text(const Dossier& dossier, Language language) {

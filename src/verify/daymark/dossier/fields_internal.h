@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/phrase.h"
 
 namespace daymark::dossier::internal {

@@ -4,8 +4,8 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/fields_internal.h"
@@ -66,7 +66,7 @@ Outcome<Proof> read_proof(const JsonNode& node) {
   for (const ProofKind& known : proof_kinds())
     names.push_back(known.name);
   return node.error(fmt::format("\"proof\" names the unknown check {}; the checks are: {}",
-                                node.value().dump(-1, ' ', true).substr(0, name_size_max),
+                                print_ascii_json(node.value()).substr(0, name_size_max),
                                 fmt::join(names, ", ")));
 }
 

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/ports.h"
@@ -182,7 +182,7 @@ Manifest manifest_of(const Dossier& dossier, const Request& request) {
 
 std::string manifest_html(const Manifest& manifest) {
   std::string out(manifest_start);
-  for (const char c : manifest_json(manifest).dump()) {
+  for (const char c : print_json(manifest_json(manifest))) {
     // These occur only inside strings, where an escape keeps them from being read as markup.
     if (c == '<' || c == '>' || c == '&') {
       out += fmt::format("\\u{:04x}", static_cast<unsigned>(c));

@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/dossier/fields_internal.h"
 #include "daymark/dossier/phrases_internal.h"
@@ -39,7 +38,7 @@ AnswersJson text_json(const Translated& text) {
 }
 
 std::string answers_text(const AnswersJson& document) {
-  return document.dump(2, ' ', false, AnswersJson::error_handler_t::replace) + "\n";
+  return print_json(document, 2) + "\n";
 }
 
 template <class Predicate>

@@ -3,10 +3,10 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/encode.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/egress/destinations.h"
@@ -192,7 +192,7 @@ std::string to_json(const SignedRecord& record, Language language) {
                  {"interfaces", std::move(interfaces)},
                  {"unseen", std::move(unseen)},
                  {"flows", std::move(flows)}};
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const SignedRecord& record, Language language) {
@@ -221,7 +221,7 @@ std::string to_json(const DestinationCheck& check, Language language) {
     out["incomplete"].push_back(reason_json(code, language));
   for (const Flow& flow : check.undeclared)
     out["undeclared"].push_back(flow_json(flow));
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const DestinationCheck& check, const Record& record, Language language) {

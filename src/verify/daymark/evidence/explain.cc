@@ -4,9 +4,9 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/encode.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
@@ -147,7 +147,7 @@ std::string explanation_json(const Explanation& explanation) {
   }
   const nlohmann::ordered_json out{
       {"kind", explanation.kind}, {"verified", false}, {"fields", std::move(fields)}};
-  return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::evidence

@@ -4,10 +4,9 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
@@ -224,7 +223,7 @@ Result<HostDescription> parse_any_host_description(ByteView content) {
   constexpr std::array<std::string_view, 6> names{"format", "host",    "driver",
                                                   "nonce",  "chassis", "devices"};
   if (content.size() > host_description_max) return bad_host();
-  DAYMARK_TRY(const json all, internal::parse_json(text_of(content)));
+  DAYMARK_TRY(const json all, parse_json(text_of(content)));
   if (!has_only(all, names)) return bad_host();
   DAYMARK_TRY(const std::string format, host_text(all, "format", true));
   if (format != host_format) return bad_host();
@@ -255,13 +254,13 @@ std::string print_host_description(const HostDescription& description) {
                              {"nonce", to_hex(description.nonce)},
                              {"devices", std::move(devices)}};
   if (!description.chassis.empty()) out["chassis"] = description.chassis;
-  return out.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 bool is_host_file(ByteView content) {
   if (content.size() > host_description_max || content.empty()) return false;
-  const auto all = internal::parse_json(text_of(content));
-  return all && all->is_object() && internal::text_member(*all, "format") == host_format;
+  const auto all = parse_json(text_of(content));
+  return all && all->is_object() && required_text_field(*all, "format") == host_format;
 }
 
 Digest host_commitment(ByteView description) {

@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::evidence {
@@ -283,11 +283,11 @@ std::string_view name_of(Verdict verdict) {
 std::string to_json(std::span<const EvidenceVerdict> verdicts) {
   // File names may hold any byte; what isn't UTF-8 is replaced.
   constexpr auto replace = ordered_json::error_handler_t::replace;
-  if (verdicts.size() == 1) return json_of(verdicts.front()).dump(2, ' ', false, replace);
+  if (verdicts.size() == 1) return print_json(json_of(verdicts.front()), 2);
   ordered_json items = ordered_json::array();
   for (const EvidenceVerdict& verdict : verdicts)
     items.push_back(json_of(verdict));
-  return ordered_json{{"items", std::move(items)}}.dump(2, ' ', false, replace);
+  return print_json(ordered_json{{"items", std::move(items)}}, 2);
 }
 
 std::string to_text(const EvidenceVerdict& verdict, Language language) {

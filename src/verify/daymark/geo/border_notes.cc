@@ -3,7 +3,7 @@
 #include <filesystem>
 
 #include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::geo {

@@ -9,7 +9,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/geo/errors.h"
 
@@ -104,7 +104,7 @@ class PolygonReader {
     std::string feature = fmt::format("feature {}", features_);
     for (const char* const member : {"name", "NAME", "Name"}) {
       if (!node.contains("properties")) break;
-      const Result<std::string> name = internal::text_member(node["properties"], member);
+      const Result<std::string> name = required_text_field(node["properties"], member);
       if (!name) continue;
       feature += fmt::format(" \"{}\"", utf8_prefix(*name, shown_name_bytes));
       break;
@@ -190,7 +190,7 @@ class PolygonReader {
 }  // namespace
 
 Result<std::vector<CountryBorders>> parse_polygons(std::string_view geojson) {
-  DAYMARK_TRY(const PolygonJson root, internal::parse_json(geojson));
+  DAYMARK_TRY(const PolygonJson root, parse_json(geojson));
   Outcome<std::vector<CountryBorders>> out = PolygonReader().read(root);
   if (!out) return fail(errc::polygon_malformed);
   return *std::move(out);
@@ -198,7 +198,7 @@ Result<std::vector<CountryBorders>> parse_polygons(std::string_view geojson) {
 
 Outcome<Country> load_polygons(const std::string& path, const std::string& name) {
   DAYMARK_TRY(const std::string text, read_text(path, polygon_file_most));
-  DAYMARK_TRY(const PolygonJson root, about(internal::parse_json(text), path));
+  DAYMARK_TRY(const PolygonJson root, about(parse_json(text), path));
   const Outcome<std::vector<CountryBorders>> polygons = PolygonReader().read(root);
   if (!polygons) return refuse(polygons.error().error.code, path, polygons.error().detail);
   std::vector<Country> parts;

@@ -1,8 +1,8 @@
 #include <cmath>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/locate/evaluate.h"
 
@@ -114,7 +114,7 @@ std::string to_json(const Evaluation& evaluation) {
   out["verdict_ms"]["p99"] = short_number(evaluation.verdict_p99_ms);
   out["estimate"] = nullptr;
   if (evaluation.estimate) out["estimate"] = estimate_json(*evaluation.estimate);
-  return out.dump(2, ' ', false, EvaluationJson::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Evaluation& evaluation) {

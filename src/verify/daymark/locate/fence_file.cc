@@ -3,10 +3,9 @@
 #include <set>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/locate/errors.h"
 #include "daymark/order/geofence.h"
@@ -103,7 +102,8 @@ Outcome<void> add_next_alternatives(nlohmann::ordered_json& field, const FenceSo
   std::set<std::string> beacons;
   for (nlohmann::ordered_json& alternative : alternatives) {
     for (nlohmann::ordered_json& clause : alternative["clauses"])
-      beacons.insert(clause["key"].dump() + clause["lat"].dump() + clause["lon"].dump());
+      beacons.insert(print_json(clause["key"]) + print_json(clause["lat"]) +
+                     print_json(clause["lon"]));
   }
   const bool fits =
       beacons.size() <= order::beacons_max && alternatives.size() <= order::fence_alternatives_max;

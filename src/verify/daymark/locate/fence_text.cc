@@ -2,8 +2,8 @@
 #include <cmath>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/locate/fence.h"
 
 namespace daymark::locate {
@@ -70,7 +70,7 @@ std::string_view conclusion_of(const CompiledFence& fence) {
 }
 
 std::string dump(const FenceJson& json) {
-  return json.dump(2, ' ', false, FenceJson::error_handler_t::replace);
+  return print_json(json, 2);
 }
 
 }  // namespace

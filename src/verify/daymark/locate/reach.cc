@@ -6,8 +6,8 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/geo/region.h"
 #include "daymark/locate/errors.h"
@@ -109,7 +109,7 @@ std::string to_json(const Reach& reach) {
          {"least_rtt_fiber_ms", std::round(place.least_rtt_fiber_ms * 100) / 100},
          {"least_rtt_light_ms", std::round(place.least_rtt_light_ms * 100) / 100}});
   }
-  return out.dump(2, ' ', false, ReachJson::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Reach& reach) {

@@ -5,8 +5,8 @@
 #include <tuple>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/geo/region.h"
 #include "daymark/locate/cover_internal.h"
@@ -167,7 +167,7 @@ std::string to_json(const SuspectReport& report, const DelayMatrix& matrix) {
                     {"evidence", evidence_json(suspect, nodes)}};
     out["suspects"].push_back(std::move(one));
   }
-  return out.dump(2, ' ', false, SuspectJson::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const SuspectReport& report, const DelayMatrix& matrix) {

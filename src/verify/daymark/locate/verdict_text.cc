@@ -1,8 +1,8 @@
 #include <cmath>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/verdict.h"
 
@@ -71,7 +71,7 @@ std::string to_json(const PlaceVerdict& verdict, Language language) {
   for (const LandmarkReport& one : verdict.landmarks)
     out["landmarks"].push_back(landmark_json(one));
   // Names come from files: bytes that are no UTF-8 are replaced, not thrown at the caller.
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const PlaceVerdict& verdict, Language language) {

@@ -1,8 +1,6 @@
 #include "daymark/report/story.h"
 
-#include <nlohmann/json.hpp>
-
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/report/inert_svg.h"
 
@@ -46,7 +44,7 @@ Outcome<std::string> read_string(const JsonNode& node) {
 
 /// Accepts any value. One that is not a string is shown as JSON.
 Outcome<std::string> read_any(const JsonNode& node) {
-  return node.is_text() ? node.text() : node.value().dump();
+  return node.is_text() ? node.text() : print_json(node.value());
 }
 
 /// Unlike JsonNode::time(), this accepts fractions of a second.

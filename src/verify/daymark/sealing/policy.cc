@@ -3,9 +3,7 @@
 #include <algorithm>
 #include <array>
 
-#include <nlohmann/json.hpp>
-
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/geo/polygon.h"
@@ -79,7 +77,7 @@ Outcome<void> read_area(const JsonNode& node, ZoneClause& out) {
   }
   if (node.has("polygon")) {
     DAYMARK_TRY(const JsonNode polygon, node.at("polygon"));
-    out.polygon = polygon.value().dump();
+    out.polygon = print_json(polygon.value());
   }
   if (node.has("near") || node.has("within_km")) DAYMARK_CHECK(read_circle(node, out));
   return {};

@@ -6,7 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/statement_columns.h"
@@ -18,10 +18,10 @@ namespace {
 
 Result<FleetGpu> parse_fleet_gpu(const nlohmann::json& item) {
   const auto text = [&](const char* name) {
-    return sanitise(daymark::internal::text_member(item, name).value_or(""));
+    return sanitise(required_text_field(item, name).value_or(""));
   };
   FleetGpu out;
-  DAYMARK_TRY(const std::string id, daymark::internal::text_member(item, "chip"));
+  DAYMARK_TRY(const std::string id, required_text_field(item, "chip"));
   DAYMARK_TRY(out.id.bytes, from_hex_fixed<ChipId::size>(id));
   const std::string host = text("host");
   out.host = host.empty() ? std::string(not_known) : host;
@@ -39,7 +39,7 @@ auto rank_of_usage(const GpuUsage& usage) {
 }  // namespace
 
 Result<std::vector<FleetGpu>> parse_fleet_gpus(std::string_view json) {
-  DAYMARK_TRY(const nlohmann::json page, daymark::internal::parse_json(json));
+  DAYMARK_TRY(const nlohmann::json page, parse_json(json));
   if (!page.contains("items") || !page["items"].is_array()) return fail(errc::json_malformed);
   std::vector<FleetGpu> out;
   std::map<std::string, std::size_t> uses;
@@ -55,15 +55,15 @@ Result<std::vector<FleetGpu>> parse_fleet_gpus(std::string_view json) {
 }
 
 Result<void> add_memberships(std::string_view json, std::span<FleetGpu> gpus) {
-  DAYMARK_TRY(const nlohmann::json page, daymark::internal::parse_json(json));
+  DAYMARK_TRY(const nlohmann::json page, parse_json(json));
   if (!page.contains("items") || !page["items"].is_array()) return fail(errc::json_malformed);
   std::map<ChipId, TimeRange> ranges;
   for (const nlohmann::json& item : page["items"]) {
-    DAYMARK_TRY(const std::string id, daymark::internal::text_member(item, "chip"));
+    DAYMARK_TRY(const std::string id, required_text_field(item, "chip"));
     DAYMARK_TRY(const auto chip, from_hex_fixed<ChipId::size>(id));
     TimeRange& range = ranges[ChipId{chip}];
     for (const auto& [name, time] : {std::pair{"joined", &range.start}, {"until", &range.end}}) {
-      DAYMARK_TRY(const std::string text, daymark::internal::text_member(item, name));
+      DAYMARK_TRY(const std::string text, required_text_field(item, name));
       DAYMARK_TRY(*time, from_rfc3339(text));
     }
   }

@@ -2,11 +2,10 @@
 #include <algorithm>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/fleet_usage.h"
 
@@ -39,7 +38,7 @@ nlohmann::ordered_json proof_file_json(const FleetUsage& fleet, std::size_t inde
 
 std::string to_json(const FleetUsage& fleet, const Statement& statement) {
   using Json = nlohmann::ordered_json;
-  Json out = Json::parse(to_json(statement));
+  Json out = printed_json(to_json(statement));
   const SignedLabels labels = fleet.labels();
   out.update({{"month", statement.options.month},
               {"complete", fleet.is_complete()},
@@ -65,7 +64,7 @@ std::string to_json(const FleetUsage& fleet, const Statement& statement) {
     }
   }
   out["proven"] = statement.is_proven() && out["missing"].empty();
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_csv(const Statement& statement, std::span<const std::string> notes) {

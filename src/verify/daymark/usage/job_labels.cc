@@ -7,7 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/usage/append_internal.h"
 #include "daymark/usage/file_parts_internal.h"
@@ -25,23 +25,23 @@ ByteView bytes_of(std::string_view text) {
 }
 
 Result<JobLabel> parse_label(std::string_view line) {
-  DAYMARK_TRY(const nlohmann::json json, daymark::internal::parse_json(line));
+  DAYMARK_TRY(const nlohmann::json json, parse_json(line));
   JobLabel out;
-  DAYMARK_TRY(const std::string salt, daymark::internal::text_member(json, "salt"));
+  DAYMARK_TRY(const std::string salt, required_text_field(json, "salt"));
   DAYMARK_TRY(out.salt, from_hex_fixed<16>(salt));
-  DAYMARK_TRY(out.name, daymark::internal::text_member(json, "name"));
-  DAYMARK_TRY(out.user, daymark::internal::text_member(json, "user"));
-  DAYMARK_TRY(out.account, daymark::internal::text_member(json, "account"));
-  DAYMARK_TRY(out.partition, daymark::internal::text_member(json, "partition"));
+  DAYMARK_TRY(out.name, required_text_field(json, "name"));
+  DAYMARK_TRY(out.user, required_text_field(json, "user"));
+  DAYMARK_TRY(out.account, required_text_field(json, "account"));
+  DAYMARK_TRY(out.partition, required_text_field(json, "partition"));
   for (const auto& [name, text] : {std::pair{"program", &out.program},
                                    {"namespace", &out.pod_namespace},
                                    {"workload", &out.workload}}) {
     if (!json.contains(name)) continue;
-    DAYMARK_TRY(*text, daymark::internal::text_member(json, name));
+    DAYMARK_TRY(*text, required_text_field(json, name));
   }
   out.from_first_step = json.contains("from_first_step");
   if (json.contains("seed")) {
-    DAYMARK_TRY(const std::string seed, daymark::internal::text_member(json, "seed"));
+    DAYMARK_TRY(const std::string seed, required_text_field(json, "seed"));
     DAYMARK_TRY(out.seed, from_hex_fixed<16>(seed));
   }
   return out;
@@ -131,8 +131,7 @@ std::string print_job_label(const JobLabel& label) {
   if (!label.pod_namespace.empty()) json["namespace"] = label.pod_namespace;
   if (!label.workload.empty()) json["workload"] = label.workload;
   if (label.from_first_step) json["from_first_step"] = true;
-  const std::string members =
-      json.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace).substr(1);
+  const std::string members = print_json(json).substr(1);
   return fmt::format("{}{}\",{}\n", label_line_start, to_hex(job_id(label).view()), members);
 }
 

@@ -2,9 +2,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
@@ -226,7 +226,7 @@ std::string to_json(const Statement& statement) {
                          {"lacks_time_before_steps", statement.lacks_time_before_steps},
                          {"refused", items_json(statement.refusals)},
                          {"gate_openings", items_json(statement.openings)}};
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Statement& statement) {

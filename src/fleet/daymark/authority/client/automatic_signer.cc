@@ -12,7 +12,7 @@
 #include "daymark/authority/health/problems.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/timer.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/errors.h"
@@ -53,7 +53,7 @@ Outcome<std::optional<SignedBatch>> AutomaticSigner::sign_open_draft() {
   // The review brings `charter_` up to date.
   DAYMARK_CHECK(order::sign_after_review(file, charter_, std::array{&key_}, by_rules));
   DAYMARK_TRY(const std::string body, server_.sign_draft(order::print_order_file(file)));
-  DAYMARK_TRY(const auto answer, about(daymark::internal::parse_json(body), server_.url()));
+  DAYMARK_TRY(const auto answer, about(parse_json(body), server_.url()));
   return SignedBatch{draft->content.leaves, answer.value("accepted", false)};
 }
 

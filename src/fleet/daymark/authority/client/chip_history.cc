@@ -5,7 +5,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/bundle/charters.h"
 #include "daymark/order/order.h"
 #include "daymark/tlog/proof.h"
@@ -51,12 +51,12 @@ Outcome<ChipHistory> fetch_chip_history(const authority::AuthorityClient& server
   DAYMARK_CHECK(about(charters.add(std::move(charter)), "charter"));
   DAYMARK_TRY(const std::string body, server.get("/chips/" + to_hex(chip.view())));
   ChipHistory out;
-  DAYMARK_TRY(out.record, about(daymark::internal::parse_json(body), "authority"));
+  DAYMARK_TRY(out.record, about(parse_json(body), "authority"));
   if (!out.record.contains("orders") || !out.record["orders"].is_array()) {
     return refuse(errc::json_malformed, "authority", "orders");
   }
   for (nlohmann::json& item : out.record["orders"]) {
-    const std::string hash = daymark::internal::text_member(item, "hash").value_or("");
+    const std::string hash = required_text_field(item, "hash").value_or("");
     DAYMARK_TRY(governor::OrderParts message, server.message(hash));
     if (!trusted_charter) fetch_charter_of(message, server, charters);
     item["proof"] = proof_status(hash, message, charters);

@@ -4,12 +4,10 @@
 #include <map>
 #include <tuple>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 
@@ -93,13 +91,13 @@ Outcome<std::string> fetch_chip_list(const authority::AuthorityClient& server,
   for (const authority::ChipEntry& one : chips) {
     if (one.state == authority::Membership::waiting) continue;
     DAYMARK_TRY(const std::string body, server.get("/chips/" + to_hex(one.chip.view())));
-    DAYMARK_TRY(nlohmann::json item, about(daymark::internal::parse_json(body), server.url()));
+    DAYMARK_TRY(nlohmann::json item, about(parse_json(body), server.url()));
     if (!item.is_object()) return refuse(errc::json_malformed, server.url());
     for (const char* const history : {"key", "orders", "verdicts"})
       item.erase(history);
     items.push_back(std::move(item));
   }
-  return nlohmann::json{{"items", items}}.dump();
+  return print_json(nlohmann::json{{"items", items}});
 }
 
 std::vector<ListedChip> listed_chips(const nlohmann::json& list, UnixMillis now) {

@@ -12,7 +12,7 @@
 #include "daymark/authority/protocol/renewal_group.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/mutex.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
@@ -311,8 +311,8 @@ Outcome<std::vector<Admission>> AuthorityClient::admissions() const {
 
 Outcome<bool> AuthorityClient::post_admission(const Admission& admission) const {
   DAYMARK_TRY(const std::string body, post("/admissions", print_admission(admission), cbor_type));
-  DAYMARK_TRY(const auto document, about(internal::parse_json(body), url_));
-  DAYMARK_TRY(const auto* enrolled, about(internal::member(document, "enrolled"), url_));
+  DAYMARK_TRY(const auto document, about(parse_json(body), url_));
+  DAYMARK_TRY(const auto* enrolled, about(required_field(document, "enrolled"), url_));
   return *enrolled == true;
 }
 
@@ -330,14 +330,14 @@ Outcome<std::vector<Outcome<bool>>> AuthorityClient::post_admissions(
     return out;
   }
   if (!body) return std::unexpected(body.error());
-  DAYMARK_TRY(const auto document, about(internal::parse_json(*body), url_));
-  DAYMARK_TRY(const auto* items, about(internal::member(document, "items"), url_));
+  DAYMARK_TRY(const auto document, about(parse_json(*body), url_));
+  DAYMARK_TRY(const auto* items, about(required_field(document, "items"), url_));
   if (items->size() != admissions.size()) return refuse(errc::json_malformed, url_);
   for (const auto& item : *items) {
-    const auto enrolled = internal::member(item, "enrolled");
+    const auto enrolled = required_field(item, "enrolled");
     out.push_back(enrolled ? Outcome<bool>(**enrolled == true)
                            : refuse(errc::authority_refused, url_ + "/admissions",
-                                    error_sentence(item.dump())));
+                                    error_sentence(print_json(item))));
   }
   return out;
 }
@@ -357,8 +357,8 @@ Outcome<std::vector<Helper>> AuthorityClient::invited_helpers() const {
 Outcome<std::string> AuthorityClient::decline(std::string_view kind, ByteView name) const {
   const std::string request = fmt::format(R"({{"{}":"{}"}})", kind, to_hex(name));
   DAYMARK_TRY(const std::string body, post("/declines", bytes_of(request), json_type));
-  DAYMARK_TRY(const auto document, about(internal::parse_json(body), url_));
-  return about(internal::text_member(document, "credential"), url_);
+  DAYMARK_TRY(const auto document, about(parse_json(body), url_));
+  return about(required_text_field(document, "credential"), url_);
 }
 
 std::optional<Digest> AuthorityClient::credential_hash() const {

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
@@ -24,11 +22,11 @@ constexpr Millis default_policy_duration = days(90);
 Outcome<nlohmann::json> fetch_json(const authority::AuthorityClient& server,
                                    const std::string& path) {
   DAYMARK_TRY(const std::string body, server.get(path));
-  return about(daymark::internal::parse_json(body), server.url() + path);
+  return about(parse_json(body), server.url() + path);
 }
 
 Outcome<Digest> digest_field(const nlohmann::json& answer, const char* name) {
-  const auto text = daymark::internal::text_member(answer, name);
+  const auto text = required_text_field(answer, name);
   const auto bytes = from_hex_fixed<sizeof(Digest)>(text.value_or(""));
   if (!bytes) return refuse(errc::json_malformed, "authority", name);
   return *bytes;
@@ -48,7 +46,7 @@ Outcome<order::StreamHead> stream_head(const nlohmann::json& answer, const char*
 /// Returns `now`, or the second after the authority's newest order if that is later: which of two
 /// orders from the same second wins is arbitrary. An order dated a day ahead is ignored.
 UnixMillis issue_time(const nlohmann::json& health, UnixMillis now) {
-  const auto text = daymark::internal::text_member(health, "latest_issued");
+  const auto text = required_text_field(health, "latest_issued");
   const auto latest = from_rfc3339(text.value_or(""));
   const bool is_ahead = latest && *latest >= now && *latest < now + hours(23);
   return is_ahead ? UnixMillis{latest->value / 1000 * 1000} + seconds(1) : now;
@@ -111,7 +109,7 @@ Outcome<void> expire_with_appeal(const authority::AuthorityClient& server, const
   const Outcome<nlohmann::json> answer = fetch_json(server, "/appeals/" + to_hex(appeal));
   if (!answer && answer.error().error.code == errc::authority_not_found) return {};
   if (!answer) return std::unexpected(answer.error());
-  const auto term = from_rfc3339(daymark::internal::text_member(*answer, "term").value_or(""));
+  const auto term = from_rfc3339(required_text_field(*answer, "term").value_or(""));
   if (term && *term > times.issued) times.expires = std::min(times.expires, *term);
   return {};
 }

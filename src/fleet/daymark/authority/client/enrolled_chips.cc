@@ -5,7 +5,7 @@
 #include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::client {
@@ -61,8 +61,8 @@ Outcome<void> EnrolledChips::fetch_page_of_older_release() {
   const std::string route = "/chips";
   DAYMARK_TRY(const auto page, server_.list_page(route, std::to_string(slot_)));
   for (const std::string& json : page.items) {
-    DAYMARK_TRY(const auto item, about(daymark::internal::parse_json(json), route));
-    DAYMARK_TRY(const std::string text, about(daymark::internal::text_member(item, "chip"), route));
+    DAYMARK_TRY(const auto item, about(parse_json(json), route));
+    DAYMARK_TRY(const std::string text, about(required_text_field(item, "chip"), route));
     DAYMARK_TRY(page_.emplace_back().bytes, about(from_hex_fixed<ChipId::size>(text), route));
   }
   return {};

@@ -4,12 +4,10 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/errors.h"
@@ -62,12 +60,12 @@ Outcome<void> merge_conflict(const JsonNode& item, std::vector<GeofenceConflict>
 Outcome<std::vector<GeofenceConflict>> fetch_conflicts(const authority::AuthorityClient& server,
                                                        const GeofenceCheck& check) {
   nlohmann::json request{{"charter", to_hex(check.next.encoded)}, {"end", check.ends}};
-  if (auto terms = daymark::internal::parse_json(check.terms)) request["terms"] = *std::move(terms);
+  if (auto terms = parse_json(check.terms)) request["terms"] = *std::move(terms);
   std::vector<GeofenceConflict> out;
   for (int page = 0; page < conflict_pages_max; ++page) {
     // The authority answers after any licence draft that it is making.
     DAYMARK_TRY(const std::string body,
-                server.post("/geofences", bytes_of(request.dump()), "application/json",
+                server.post("/geofences", bytes_of(print_json(request)), "application/json",
                             {.answer_timeout = minutes(10)}));
     DAYMARK_TRY(const JsonDocument answer, JsonDocument::parse(body, {server.url()}));
     const JsonNode root = answer.root();

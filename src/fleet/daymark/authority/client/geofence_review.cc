@@ -5,10 +5,9 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/locate/fence_file.h"
 #include "daymark/order/geofence.h"
@@ -79,7 +78,7 @@ Outcome<void> GeofenceReview::check_zones(const order::Fence& fence, ReviewedGeo
   std::set<locate::ZoneProof> proofs;
   for (std::size_t i = 0; i < zones.size(); ++i) {
     DAYMARK_TRY(const locate::CheckedZone checked,
-                locate::check_zone(zones[i].value().dump(), fence, fence.alternatives[i],
+                locate::check_zone(print_json(zones[i].value()), fence, fence.alternatives[i],
                                    *borders_ ? &**borders_ : nullptr));
     names.insert(checked.name);
     proofs.insert(checked.proof);

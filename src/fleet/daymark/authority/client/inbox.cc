@@ -9,7 +9,7 @@
 #include "daymark/authority/orders/order_check.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
@@ -97,9 +97,8 @@ Outcome<ProposalResult> sign_licence_draft(const authority::AuthorityClient& ser
                                            order::OrderFile file, const Signing& signing) {
   DAYMARK_TRY(item.signed_by, sign_with_keys(file, signing));
   DAYMARK_TRY(const std::string body, server.sign_draft(order::print_order_file(file)));
-  DAYMARK_TRY(const auto answer, about(daymark::internal::parse_json(body), server.url()));
-  DAYMARK_TRY(const auto* accepted,
-              about(daymark::internal::member(answer, "accepted"), server.url()));
+  DAYMARK_TRY(const auto answer, about(parse_json(body), server.url()));
+  DAYMARK_TRY(const auto* accepted, about(required_field(answer, "accepted"), server.url()));
   add_missing_signers(item, signing.charter, item.signed_by);
   ProposalResult out = result_of(item, signing);
   out.submitted = out.logged = *accepted == true;

@@ -7,7 +7,7 @@
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 
@@ -22,10 +22,10 @@ Outcome<Digest> find_order(const authority::AuthorityClient& server, std::string
   const std::string digits = ascii_lower(prefix);
   if (const auto whole = from_hex_fixed<sizeof(Digest)>(digits)) return *whole;
   DAYMARK_TRY(const std::string body, server.keeping_connection().list("/orders"));
-  DAYMARK_TRY(const nlohmann::json list, about(daymark::internal::parse_json(body), server.url()));
+  DAYMARK_TRY(const nlohmann::json list, about(parse_json(body), server.url()));
   std::vector<std::string> matches;
   for (const nlohmann::json& item : list["items"]) {
-    std::string hash = daymark::internal::text_member(item, "hash").value_or("");
+    std::string hash = required_text_field(item, "hash").value_or("");
     if (hash.starts_with(digits)) matches.push_back(std::move(hash));
   }
   if (matches.size() == 1)
@@ -38,7 +38,7 @@ Outcome<Digest> find_order(const authority::AuthorityClient& server, std::string
 
 SubmittedOrder parse_submitted_order(const nlohmann::json& view) {
   const auto text = [](const nlohmann::json& object, const char* name) {
-    return sanitise(daymark::internal::text_member(object, name).value_or(""));
+    return sanitise(required_text_field(object, name).value_or(""));
   };
   SubmittedOrder out;
   if (!view.is_object()) return out;
@@ -69,7 +69,7 @@ SubmittedOrder parse_submitted_order(const nlohmann::json& view) {
 Outcome<SubmittedOrder> fetch_submitted_order(const authority::AuthorityClient& server,
                                               const Digest& order) {
   DAYMARK_TRY(const std::string body, server.get("/orders/" + to_hex(order)));
-  DAYMARK_TRY(const nlohmann::json view, about(daymark::internal::parse_json(body), server.url()));
+  DAYMARK_TRY(const nlohmann::json view, about(parse_json(body), server.url()));
   return parse_submitted_order(view);
 }
 

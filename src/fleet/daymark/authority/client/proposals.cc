@@ -6,7 +6,7 @@
 #include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/named.h"
 #include "daymark/order/reviewed_signing.h"
@@ -52,8 +52,8 @@ Outcome<tlog::MemberSet> post_proposal(const authority::AuthorityClient& server,
 Outcome<std::optional<UnixMillis>> submit_signed(const authority::AuthorityClient& server,
                                                  const order::OrderFile& file) {
   DAYMARK_TRY(const std::string body, server.submit(order::print_order_file(file)));
-  DAYMARK_TRY(const auto answer, about(daymark::internal::parse_json(body), server.url()));
-  const Result<std::string> text = daymark::internal::text_member(answer, "logged_at");
+  DAYMARK_TRY(const auto answer, about(parse_json(body), server.url()));
+  const Result<std::string> text = required_text_field(answer, "logged_at");
   if (!text) return std::nullopt;
   DAYMARK_TRY(const UnixMillis logged_at, about(from_rfc3339(*text), server.url()));
   return logged_at;

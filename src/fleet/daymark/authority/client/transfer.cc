@@ -3,12 +3,10 @@
 #include <algorithm>
 #include <string>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/orders/logged_order.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::client {
@@ -18,7 +16,7 @@ namespace {
 Outcome<governor::OrderParts> latest_transfer(const authority::AuthorityClient& former,
                                               const std::string& chip) {
   DAYMARK_TRY(const std::string body, former.list("/orders"));
-  DAYMARK_TRY(const auto document, about(daymark::internal::parse_json(body), former.url()));
+  DAYMARK_TRY(const auto document, about(parse_json(body), former.url()));
   std::string latest;
   for (const auto& order : document.value("items", nlohmann::json::array())) {
     const auto chips = order.value("chips", std::vector<std::string>());

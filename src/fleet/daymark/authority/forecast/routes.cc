@@ -1,12 +1,11 @@
 #include "daymark/authority/forecast/routes.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/forecast/forecast.h"
 #include "daymark/authority/forecast/log_entries.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/routes_chips.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/order/check_order.h"
 
 namespace daymark::authority::forecast {
@@ -102,7 +101,7 @@ Outcome<net::HttpResponse> finding_response(Authority& authority, const order::F
   DAYMARK_TRY(ForecastJson out, forecast_json(authority, forecast));
   out["ineffective"] = nullptr;
   out["submitted"] = stored.has_value();
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 }  // namespace
@@ -126,14 +125,14 @@ Outcome<net::HttpResponse> post_consequences(Authority& authority, const RouteCa
   DAYMARK_TRY(ForecastJson out, forecast_json(authority, forecast));
   out["ineffective"] = ineffective;
   out["submitted"] = stored.has_value();
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 Outcome<net::HttpResponse> future_response(Authority& authority, const ChipId& chip) {
   DAYMARK_TRY(const ChipRecord record, authority.chips().chip(chip));
   DAYMARK_TRY(const Forecast forecast, future_of(sources_of(authority), record));
   DAYMARK_TRY(const ForecastJson out, forecast_json(authority, forecast));
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 Outcome<void> add_outcome(Authority& authority, OrderFacts& facts) {

@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <limits>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/authority.h"
 #include "daymark/authority/forecast/forecast.h"
 #include "daymark/authority/orders/denial_cases.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/governor/documents.h"
@@ -85,7 +83,7 @@ void add_details(const ChipDetails& details, nlohmann::ordered_json& out) {
       out["suspension"]["latest_end"] = text(*latest);
   }
   if (!details.gate_openings.empty())
-    out["gate_opening"] = nlohmann::ordered_json::parse(print_gate_openings(details.gate_openings));
+    out["gate_opening"] = printed_json(print_gate_openings(details.gate_openings));
   out["denial"] = or_null(details.denial);
   out["denial_terms"] = nullptr;
   if (const auto& terms = details.denial_terms) {

@@ -1,11 +1,9 @@
 #include "daymark/authority/health/problems.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/health/expiries.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 
@@ -71,7 +69,7 @@ std::string print_problems(const ProblemReport& report) {
   }
   for (const SilentHost& one : report.silent_hosts)
     out["silent_hosts"].push_back({{"host", sanitise(one.host)}, {"since", to_rfc3339(one.since)}});
-  return out.dump();
+  return print_json(out);
 }
 
 Outcome<ProblemReport> parse_problems(std::string_view json) {
@@ -116,7 +114,8 @@ Outcome<void> report_refusal(const AuthorityClient& client, const Digest& root,
   const nlohmann::json body{{"root", to_hex(root)},
                             {"party", party},
                             {"reason", sanitise(utf8_prefix(reason, refusal_reason_max))}};
-  DAYMARK_CHECK(client.post("/batches/draft/refusal", bytes_of(body.dump()), "application/json"));
+  DAYMARK_CHECK(
+      client.post("/batches/draft/refusal", bytes_of(print_json(body)), "application/json"));
   return {};
 }
 

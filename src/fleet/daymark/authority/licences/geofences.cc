@@ -5,10 +5,10 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority {
@@ -81,7 +81,7 @@ Outcome<std::string> Geofences::problem_in(std::string_view json) {
 
 Outcome<std::optional<order::Fence>> Geofences::read_fence(const JsonNode& field) {
   DAYMARK_CHECK(load());
-  const Digest text_id = crypto::sha256(bytes_of(field.value().dump()));
+  const Digest text_id = crypto::sha256(bytes_of(print_json(field.value())));
   const auto first = std::ranges::find_if(charters_, [&](const order::Charter& one) {
     return equal(stored(Fact::positions, text_id), one.hash);
   });

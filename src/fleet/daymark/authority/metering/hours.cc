@@ -1,11 +1,11 @@
 // GET /usage/hours adds up the stored summaries by hour. It needs no usage key.
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/metering/routes.h"
 #include "daymark/authority/metering/summaries.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/paging_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/usage/billing/collection.h"
 
 namespace daymark::authority::metering {
@@ -89,7 +89,7 @@ Outcome<net::HttpResponse> get_hours(Authority& authority, const RouteCall& call
                             {"known_ms", use.activity.known.value},
                             {"busy_ms", use.activity.busy.value}});
   }
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 }  // namespace daymark::authority::metering

@@ -1,13 +1,12 @@
 #include "daymark/authority/metering/routes.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/metering/members.h"
 #include "daymark/authority/metering/summaries.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/paging_internal.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/ledger/errors.h"
 #include "daymark/usage/billing/collection.h"
@@ -90,7 +89,7 @@ Outcome<net::HttpResponse> get_memberships(Authority& authority, const RouteCall
                             {"joined", to_rfc3339(time.start)},
                             {"until", to_rfc3339(time.end)}});
   }
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 Outcome<net::HttpResponse> get_collection(Authority& authority, const RouteCall& /*call*/) {

@@ -1,7 +1,7 @@
 #include "daymark/authority/protocol/answers.h"
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/reader.h"
 #include "daymark/order/appeal.h"
@@ -155,13 +155,13 @@ Result<LeavesAnswer> parse_leaves_answer(ByteView body) {
 }
 
 Result<ListAnswer> parse_list_answer(const std::string& body) {
-  DAYMARK_TRY(const auto document, internal::parse_json(body));
-  DAYMARK_TRY(const auto* const items, internal::member(document, "items"));
+  DAYMARK_TRY(const auto document, parse_json(body));
+  DAYMARK_TRY(const auto* const items, required_field(document, "items"));
   if (!items->is_array()) return fail(errc::json_malformed);
   ListAnswer out;
   for (const auto& item : *items)
-    out.items.push_back(item.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace));
-  DAYMARK_TRY(const auto* const next, internal::member(document, "next"));
+    out.items.push_back(print_json(item));
+  DAYMARK_TRY(const auto* const next, required_field(document, "next"));
   if (next->is_null()) return out;
   if (!next->is_string() || next->get<std::string>().empty()) return fail(errc::json_malformed);
   out.next = next->get<std::string>();
@@ -169,11 +169,11 @@ Result<ListAnswer> parse_list_answer(const std::string& body) {
 }
 
 std::string error_sentence(const std::string& body) {
-  const auto document = internal::parse_json(body);
+  const auto document = parse_json(body);
   if (!document) return body;
-  const auto error = internal::member(*document, "error");
+  const auto error = required_field(*document, "error");
   if (!error) return body;
-  return internal::text_member(**error, "text").value_or(body);
+  return required_text_field(**error, "text").value_or(body);
 }
 
 }  // namespace daymark::authority

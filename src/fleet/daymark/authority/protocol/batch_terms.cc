@@ -9,7 +9,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/judge.h"

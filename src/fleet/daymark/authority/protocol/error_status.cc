@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <array>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/net/errors.h"
 #include "daymark/order/errors.h"
 #include "daymark/store/errors.h"
@@ -76,7 +75,7 @@ net::HttpResponse error_response(const Failure& failure) {
                                      {"text", describe(failure)}};
   const nlohmann::ordered_json document{{"error", error}};
   // The subject may be a path with bytes that are no UTF-8: shown as replaced.
-  const auto text = document.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  const auto text = print_json(document);
   net::HttpResponse out = net::json_response(status_of(failure.error.code), text);
   // RFC 9110 §11.6.1: a 401 names the scheme that would be taken.
   if (out.status == 401) out.headers.push_back({"WWW-Authenticate", "Bearer realm=\"daymark\""});

@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fence_timing.h"
@@ -88,7 +88,7 @@ class FenceBuilder {
     if (!zone) return {};
     DAYMARK_TRY(const JsonNode name, zone->at("name"));
     DAYMARK_CHECK(name.plain_text(zone_size_max));
-    text = zone->value().dump();
+    text = print_json(zone->value());
     if (text.size() > zone_size_max) return zone->invalid("is longer than 4096 bytes");
     return {};
   }

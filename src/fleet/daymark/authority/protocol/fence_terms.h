@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "daymark/authority/protocol/batch_terms.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority {
 

@@ -1,7 +1,6 @@
 #include "daymark/authority/protocol/gate_opening.h"
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::authority {
@@ -31,7 +30,7 @@ std::string print_gate_openings(const GateOpenings& openings) {
   nlohmann::ordered_json out = gate_opening_json(openings.back());
   for (std::size_t i = 0; i + 1 < openings.size(); ++i)
     out["earlier"].push_back(gate_opening_json(openings[i]));
-  return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace);
+  return print_json(out);
 }
 
 Outcome<GateOpening> gate_opening_in(const JsonNode& object) {

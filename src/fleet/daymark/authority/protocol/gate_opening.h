@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "daymark/base/failure.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/units.h"
 
 namespace daymark::authority {

@@ -1,6 +1,6 @@
 #include "daymark/authority/protocol/gate_status.h"
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority {
 

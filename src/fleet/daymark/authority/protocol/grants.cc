@@ -2,12 +2,10 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::authority {
@@ -46,7 +44,7 @@ GrantJson json_of(const Grant& grant) {
 
 /// "any", an id, or null for who is no agent.
 Result<std::optional<ChipId>> chip_scope(Role role, const nlohmann::json& item) {
-  DAYMARK_TRY(const nlohmann::json* const chip, internal::member(item, "chip"));
+  DAYMARK_TRY(const nlohmann::json* const chip, required_field(item, "chip"));
   if (chip->is_null() != (role != Role::agent)) return fail(errc::authority_grants_malformed);
   if (chip->is_null() || *chip == any_chip) return std::optional<ChipId>{};
   if (!chip->is_string()) return fail(errc::authority_grants_malformed);
@@ -56,17 +54,17 @@ Result<std::optional<ChipId>> chip_scope(Role role, const nlohmann::json& item) 
 
 Result<Grant> grant_of(const nlohmann::json& item) {
   Grant out;
-  DAYMARK_TRY(const std::string role, internal::text_member(item, "role"));
+  DAYMARK_TRY(const std::string role, required_text_field(item, "role"));
   const std::optional<Role> known = role_named(role);
   if (!known) return fail(errc::authority_grants_malformed);
   out.scope.role = *known;
   DAYMARK_TRY(out.scope.chip, chip_scope(*known, item));
-  DAYMARK_TRY(const std::string granted, internal::text_member(item, "granted"));
+  DAYMARK_TRY(const std::string granted, required_text_field(item, "granted"));
   DAYMARK_TRY(out.granted, from_rfc3339(granted));
-  DAYMARK_TRY(const std::string hash, internal::text_member(item, "sha256"));
+  DAYMARK_TRY(const std::string hash, required_text_field(item, "sha256"));
   DAYMARK_TRY(out.hash, from_hex_fixed<32>(hash));
-  out.granted_by = internal::text_member(item, "granted_by").value_or("");
-  out.scope.purpose = purpose_named(internal::text_member(item, "purpose").value_or(""));
+  out.granted_by = required_text_field(item, "granted_by").value_or("");
+  out.scope.purpose = purpose_named(required_text_field(item, "purpose").value_or(""));
   if (const auto uses = item.find("uses"); uses != item.end()) {
     if (!uses->is_number_unsigned()) return fail(errc::authority_grants_malformed);
     out.uses = uses->get<std::uint32_t>();
@@ -129,8 +127,8 @@ Result<Digest> credential_hash(std::string_view credential) {
 }
 
 Result<Grants> Grants::parse(std::string_view json) {
-  DAYMARK_TRY(const nlohmann::json document, internal::parse_json(json));
-  DAYMARK_TRY(const nlohmann::json* const items, internal::member(document, "grants"));
+  DAYMARK_TRY(const nlohmann::json document, parse_json(json));
+  DAYMARK_TRY(const nlohmann::json* const items, required_field(document, "grants"));
   if (!items->is_array()) return fail(errc::json_malformed);
   Grants out;
   for (const nlohmann::json& item : *items) {
@@ -152,7 +150,7 @@ std::string Grants::print() const {
   GrantJson out{{"grants", items}};
   for (const Digest& hash : revoked_)
     out["revoked"].push_back(to_hex(hash));
-  return out.dump(1) + "\n";
+  return print_json(out, 1) + "\n";
 }
 
 std::vector<Grant> Grants::list() const {

@@ -20,7 +20,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/finding_testing.h"
@@ -111,7 +111,7 @@ class SchemaCheck {
 Json read_openapi() {
   const auto text = read_text(DAYMARK_SOURCE_DIR "/docs/openapi.json");
   EXPECT_TRUE(text);
-  const auto parsed = internal::parse_json(text.value_or(""));
+  const auto parsed = parse_json(text.value_or(""));
   EXPECT_TRUE(parsed);
   return parsed.value_or(Json::object());
 }
@@ -444,7 +444,7 @@ class AnswersTest : public OpenApiTest {
     if (response.contains("$ref")) response = check.resolve(response["$ref"]);
     ASSERT_TRUE(response["content"].contains(answer.content_type)) << name << answer.content_type;
     if (answer.content_type != "application/json") return;
-    const auto parsed = internal::parse_json(answer.body);
+    const auto parsed = parse_json(answer.body);
     ASSERT_TRUE(parsed) << name;
     EXPECT_EQ(check.mismatch(*parsed, response["content"]["application/json"]["schema"]), "")
         << name << " " << answer.body;

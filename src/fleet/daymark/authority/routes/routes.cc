@@ -5,7 +5,6 @@
 #include <memory>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/forecast/routes.h"
 #include "daymark/authority/gpus/chip_directory.h"
@@ -25,7 +24,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/net/errors.h"
 #include "daymark/order/errors.h"
@@ -43,7 +42,7 @@ using RouteJson = nlohmann::ordered_json;
 constexpr std::uint64_t feed_page_max = 256;
 
 HttpResponse json(const RouteJson& document) {
-  return net::json_response(200, document.dump());
+  return net::json_response(200, print_json(document));
 }
 
 template <std::size_t N>
@@ -373,7 +372,7 @@ Outcome<HttpResponse> get_future(Authority& authority, const RouteCall& call) {
 }
 
 Outcome<HttpResponse> post_verdict(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto document, about(internal::parse_json(call.request->body), "verdict"));
+  DAYMARK_TRY(const auto document, about(parse_json(call.request->body), "verdict"));
   const bool named =
       document.is_object() && document.contains("chip") && document["chip"].is_string();
   if (!named) return refuse(errc::json_malformed, "verdict", "chip");

@@ -1,7 +1,5 @@
 #include "daymark/authority/routes/routes_chips.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/authority/gpus/retirements.h"
 #include "daymark/authority/orders/denial_cases.h"
@@ -10,7 +8,7 @@
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority::chips {
 
@@ -30,8 +28,7 @@ Outcome<void> store_gate_status(Authority& authority, const ChipId& chip, GateSt
 
 /// Serial numbers come from other machines, and need not be UTF-8.
 net::HttpResponse chips_response(const ChipsJson& document) {
-  return net::json_response(200,
-                            document.dump(-1, ' ', false, ChipsJson::error_handler_t::replace));
+  return net::json_response(200, print_json(document));
 }
 
 /// PROTOCOL §12.7: an agent's credential is for one GPU, for its host's GPUs, or for any.
@@ -42,8 +39,8 @@ bool is_callers_chip(const Caller& caller, const ChipEntry& entry) {
 
 template <std::size_t Size>
 Outcome<ByteArray<Size>> id_in_body(const RouteCall& call, const char* name) {
-  DAYMARK_TRY(const auto body, about(internal::parse_json(call.request->body), "body"));
-  DAYMARK_TRY(const std::string text, about(internal::text_member(body, name), name));
+  DAYMARK_TRY(const auto body, about(parse_json(call.request->body), "body"));
+  DAYMARK_TRY(const std::string text, about(required_text_field(body, name), name));
   return about(from_hex_fixed<Size>(text), name);
 }
 

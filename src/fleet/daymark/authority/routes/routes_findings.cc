@@ -1,8 +1,8 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/cbor/encode.h"
 
@@ -14,7 +14,7 @@ Outcome<net::HttpResponse> post_finding(Authority& authority, const RouteCall& c
   const nlohmann::ordered_json out{{"hash", to_hex(finding.hash)},
                                    {"index", finding.index.value},
                                    {"logged_at", to_rfc3339(finding.logged_at)}};
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 Outcome<net::HttpResponse> get_finding(Authority& authority, const RouteCall& call) {

@@ -1,11 +1,11 @@
 // The routes that check an amendment against the geofences, and tell signers their zones.
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/licences/geofences.h"
 #include "daymark/authority/licences/held_fences.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority::geofencing {
@@ -35,7 +35,7 @@ Outcome<AmendmentQuery> parse_amendment_query(const RouteCall& call) {
   }
   // Reading terms stores facts about them, and only operators may give the authority terms.
   const auto terms = body.find("terms");
-  if (terms && call.caller.role != Role::signer) out.terms = terms->value().dump();
+  if (terms && call.caller.role != Role::signer) out.terms = print_json(terms->value());
   return out;
 }
 
@@ -67,7 +67,7 @@ Outcome<net::HttpResponse> post_amendment(Authority& authority, const RouteCall&
   nlohmann::ordered_json out{{"conflicts", nlohmann::ordered_json::array()}, {"next", nullptr}};
   // No other amendment can be accepted now, and the pending one must not gain an effect that its
   // signers did not see.
-  if (chain.waiting(now) != nullptr) return net::json_response(200, out.dump());
+  if (chain.waiting(now) != nullptr) return net::json_response(200, print_json(out));
   Geofences geofences(authority.records(), chain, now);
   DAYMARK_TRY(HeldFences held, find_held_fences(authority.records(), authority.archive(),
                                                 query.after, now, current));
@@ -88,7 +88,7 @@ Outcome<net::HttpResponse> post_amendment(Authority& authority, const RouteCall&
     if (one.starts) out["conflicts"].back()["starts"] = to_rfc3339(*one.starts);
   }
   if (held.next) out["next"] = *held.next;
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 Outcome<net::HttpResponse> get_zones(Authority& authority, const RouteCall& call) {

@@ -1,21 +1,20 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/protocol/grant_json_internal.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority::granting {
 
 namespace {
 
 Outcome<GrantScope> asked_scope(const nlohmann::json& body) {
-  DAYMARK_TRY(const std::string name, about(internal::text_member(body, "role"), "role"));
+  DAYMARK_TRY(const std::string name, about(required_text_field(body, "role"), "role"));
   const std::optional<Role> role = role_named(name);
   if (!role) return refuse(errc::json_malformed, "role", "unknown");
-  const Result<std::string> chip = internal::text_member(body, "chip");
+  const Result<std::string> chip = required_text_field(body, "chip");
   if (chip.has_value() != (role == Role::agent)) {
     return refuse(errc::json_malformed, "chip",
                   "an agent needs a chip ID or \"any\"; other roles must not have one");
@@ -33,12 +32,12 @@ Outcome<net::HttpResponse> get_grants(Authority& authority, const RouteCall& /*c
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   for (const Grant& grant : grants->list())
     items.push_back(listed_grant(grant));
-  return net::json_response(200, nlohmann::ordered_json{{"grants", items}}.dump());
+  return net::json_response(200, print_json(nlohmann::ordered_json{{"grants", items}}));
 }
 
 Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto body, about(internal::parse_json(call.request->body), "body"));
-  DAYMARK_TRY(const std::string hash, about(internal::text_member(body, "sha256"), "sha256"));
+  DAYMARK_TRY(const auto body, about(parse_json(call.request->body), "body"));
+  DAYMARK_TRY(const std::string hash, about(required_text_field(body, "sha256"), "sha256"));
   Grant asked{{}, {}, authority.clock().now(), call.caller.grant};
   DAYMARK_TRY(asked.scope, asked_scope(body));
   DAYMARK_TRY(asked.hash, about(from_hex_fixed<32>(hash), "sha256"));
@@ -49,18 +48,18 @@ Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& cal
                   "this credential is already granted with different rights; create a new one");
   }
   if (!known) DAYMARK_CHECK(authority.grants().add(asked));
-  return net::json_response(200, listed_grant(known.value_or(asked)).dump());
+  return net::json_response(200, print_json(listed_grant(known.value_or(asked))));
 }
 
 Outcome<net::HttpResponse> post_revocation(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto body, about(internal::parse_json(call.request->body), "body"));
-  DAYMARK_TRY(const std::string text, about(internal::text_member(body, "id"), "id"));
+  DAYMARK_TRY(const auto body, about(parse_json(call.request->body), "body"));
+  DAYMARK_TRY(const std::string text, about(required_text_field(body, "id"), "id"));
   DAYMARK_TRY(const ByteArray<8> id, about(from_hex_fixed<8>(text), "id"));
   const Outcome<void> removed = authority.grants().remove(to_hex(id));
   const bool gone = removed || removed.error().error.code == errc::authority_grant_unknown;
   if (!gone) return std::unexpected(removed.error());
   const nlohmann::ordered_json out{{"id", to_hex(id)}, {"revoked", removed.has_value()}};
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 }  // namespace daymark::authority::granting

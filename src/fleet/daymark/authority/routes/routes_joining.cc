@@ -1,4 +1,3 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/error_status.h"
@@ -6,7 +5,7 @@
 #include "daymark/authority/routes/paging_internal.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/timer.h"
 #include "daymark/cbor/encode.h"
 
@@ -57,8 +56,8 @@ Outcome<net::HttpResponse> get_amendment(Authority& authority, const RouteCall& 
 }
 
 Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto document, about(internal::parse_json(call.request->body), "body"));
-  DAYMARK_TRY(const std::string text, about(internal::text_member(document, "sha256"), "body"));
+  DAYMARK_TRY(const auto document, about(parse_json(call.request->body), "body"));
+  DAYMARK_TRY(const std::string text, about(required_text_field(document, "sha256"), "body"));
   DAYMARK_TRY(const Digest hash, about(from_hex_fixed<32>(text), "sha256"));
   const UnixMillis now = authority.clock().now();
   if (has_elapsed(joining_time + hours(1), call.caller.granted + -hours(1), now)) {
@@ -66,7 +65,7 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
                   "the join token has expired");
   }
   const Purpose purpose = call.caller.purpose.value_or(Purpose::host);
-  if (purpose != Purpose::host && internal::text_member(document, "as").value_or("") == "host") {
+  if (purpose != Purpose::host && required_text_field(document, "as").value_or("") == "host") {
     return refuse(errc::authority_role_denied, call.request->path,
                   "the join token is for " +
                       (purpose == Purpose::services ? "" : std::string("a ")) +
@@ -74,7 +73,7 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   }
   const Grant agent{GrantScope::of_host(purpose), hash, now, call.caller.grant};
   DAYMARK_CHECK(authority.exchange_grant(call.caller.grant, agent));
-  return net::json_response(200, JoiningJson{{"role", name_of(Role::agent)}}.dump());
+  return net::json_response(200, print_json(JoiningJson{{"role", name_of(Role::agent)}}));
 }
 
 Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall& call) {
@@ -90,7 +89,7 @@ Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall&
 Outcome<net::HttpResponse> post_admission(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const AdmissionState state,
               authority.admissions().take(bytes_of(call.request->body), call.caller));
-  return net::json_response(200, admission_json(state).dump());
+  return net::json_response(200, print_json(admission_json(state)));
 }
 
 Outcome<net::HttpResponse> post_admission_group(Authority& authority, const RouteCall& call) {
@@ -100,9 +99,9 @@ Outcome<net::HttpResponse> post_admission_group(Authority& authority, const Rout
   JoiningJson items = JoiningJson::array();
   for (const Outcome<AdmissionState>& state : states) {
     items.push_back(state ? admission_json(*state)
-                          : JoiningJson::parse(error_response(state.error()).body));
+                          : printed_json(error_response(state.error()).body));
   }
-  return net::json_response(200, JoiningJson{{"items", items}}.dump());
+  return net::json_response(200, print_json(JoiningJson{{"items", items}}));
 }
 
 Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& call) {
@@ -127,27 +126,27 @@ Outcome<net::HttpResponse> get_invited(Authority& authority, const RouteCall& ca
 }
 
 Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto body, about(internal::parse_json(call.request->body), "body"));
+  DAYMARK_TRY(const auto body, about(parse_json(call.request->body), "body"));
   Admissions& admissions = authority.admissions();
   std::string sponsor;
-  if (const Result<std::string> helper = internal::text_member(body, "helper")) {
+  if (const Result<std::string> helper = required_text_field(body, "helper")) {
     DAYMARK_TRY(const ByteArray<32> key, about(from_hex_fixed<32>(*helper), "helper"));
     DAYMARK_TRY(sponsor, admissions.sponsor_of({}, key));
     DAYMARK_CHECK(admissions.decline_helper({key}));
   } else {
-    DAYMARK_TRY(const std::string text, about(internal::text_member(body, "chip"), "chip"));
+    DAYMARK_TRY(const std::string text, about(required_text_field(body, "chip"), "chip"));
     DAYMARK_TRY(const ByteArray<16> chip, about(from_hex_fixed<16>(text), "chip"));
     DAYMARK_TRY(sponsor, admissions.sponsor_of({chip}));
     DAYMARK_CHECK(admissions.decline_chip({chip}));
   }
-  return net::json_response(200, JoiningJson{{"credential", sponsor}}.dump());
+  return net::json_response(200, print_json(JoiningJson{{"credential", sponsor}}));
 }
 
 Outcome<net::HttpResponse> post_helper(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const Helper helper,
               authority.admissions().take_helper(bytes_of(call.request->body), call.caller));
   const JoiningJson out{{"name", helper.name}, {"kind", name_of(helper.kind)}};
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 }  // namespace daymark::authority::joining

@@ -1,9 +1,9 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/forecast/routes.h"
 #include "daymark/authority/orders/proposal_store.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority::proposing {
 
@@ -49,7 +49,7 @@ Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& c
               proposals_of(authority).decline(bytes_of(call.request->body), std::move(others)));
   const nlohmann::ordered_json out{{"id", to_hex(decline.item)},
                                    {"party", charter.parties.at(decline.party).name}};
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 }  // namespace daymark::authority::proposing

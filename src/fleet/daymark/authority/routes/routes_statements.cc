@@ -1,10 +1,10 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/sync/news.h"
 #include "daymark/authority/sync/writer.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority::statements {
 
@@ -31,7 +31,7 @@ Outcome<net::HttpResponse> post_renewal(Authority& authority, const RouteCall& c
                                  : store_body(authority, call, sync::Kind::renewal, {}));
   const Digest hash = order::request_hash(bytes_of(call.request->body));
   return net::json_response(
-      200, nlohmann::ordered_json{{"request", to_hex(hash)}, {"pending", true}}.dump());
+      200, print_json(nlohmann::ordered_json{{"request", to_hex(hash)}, {"pending", true}}));
 }
 
 Outcome<net::HttpResponse> post_receipt(Authority& authority, const RouteCall& call) {
@@ -43,7 +43,7 @@ Outcome<net::HttpResponse> post_attestation(Authority& authority, const RouteCal
   DAYMARK_TRY(const Errc finding, store_signed_body(authority, call, sync::Kind::attestation));
   nlohmann::ordered_json out{{"stored", true}, {"consistent", finding == Errc{}}};
   if (finding != Errc{}) out["finding"] = entry_of(finding).name;
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 Outcome<net::HttpResponse> post_ranging(Authority& authority, const RouteCall& call) {

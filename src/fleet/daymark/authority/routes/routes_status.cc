@@ -1,4 +1,3 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/access/key_login.h"
 #include "daymark/authority/health/expiries.h"
@@ -6,7 +5,7 @@
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority::status {
 
@@ -42,7 +41,7 @@ Outcome<net::HttpResponse> get_health(Authority& authority, const RouteCall& /*c
     out["leader"] = leadership->is_leader;
     out["term"] = leadership->term;
   }
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 /// Ready is who can take the next order: the log opens and the store writes. Witnesses that are
@@ -57,7 +56,7 @@ Outcome<net::HttpResponse> get_ready(Authority& authority, const RouteCall& /*ca
       {"store", word_of(store)},
       {"witnesses", peers_json(authority.count_peers(urls_of(charter.log_policy)))},
       {"mirrors", peers_json(authority.count_peers(urls_of(charter.mirror_policy)))}};
-  return net::json_response(log && store ? 200 : 503, document.dump());
+  return net::json_response(log && store ? 200 : 503, print_json(document));
 }
 
 Outcome<net::HttpResponse> get_metrics(Authority& authority, const RouteCall& /*call*/) {
@@ -97,7 +96,7 @@ Outcome<net::HttpResponse> get_limits(Authority& authority, const RouteCall& /*c
               authority.limits().at(authority.clock().now(), charter.bounds.notice));
   const StatusJson document{{"cluster_max", limits.cluster_max},
                             {"next_cluster_max", limits.next_cluster_max}};
-  return net::json_response(200, document.dump());
+  return net::json_response(200, print_json(document));
 }
 
 Outcome<net::HttpResponse> post_refusal(Authority& authority, const RouteCall& call) {

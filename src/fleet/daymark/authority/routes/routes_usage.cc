@@ -1,9 +1,9 @@
-#include <nlohmann/json.hpp>
 
 #include "daymark/authority/metering/collector.h"
 #include "daymark/authority/routes/paging_internal.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority::survey {
 
@@ -53,7 +53,7 @@ Outcome<net::HttpResponse> get_usage(Authority& authority, const RouteCall& call
     for (std::size_t i = 0; i < history.series.size(); ++i)
       out["history"].push_back(series_json(history, i));
   }
-  return net::json_response(200, out.dump());
+  return net::json_response(200, print_json(out));
 }
 
 }  // namespace daymark::authority::survey

@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <memory>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/authority/orders/order_life.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/governor/documents.h"
 #include "daymark/order/appeal.h"
@@ -27,7 +25,7 @@ using OrderedJson = nlohmann::ordered_json;
 
 /// Somebody else's bytes that are no UTF-8 must not hide a chip: they are shown as replaced.
 std::string text_of_json(const OrderedJson& document) {
-  return document.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+  return print_json(document);
 }
 
 OrderedJson time_or_null(UnixMillis time) {
@@ -283,7 +281,7 @@ Outcome<std::string> chip_view(const ChipFacts& facts, const order::Charter& cha
   out["verdicts"] = OrderedJson::array();
   for (const std::string& text : facts.verdict_json) {
     // A verdict is stored as its verifier wrote it; what is no JSON is shown as text.
-    const auto parsed = internal::parse_json(text);
+    const auto parsed = parse_json(text);
     out["verdicts"].push_back(parsed ? OrderedJson(*parsed) : OrderedJson(text));
   }
   return text_of_json(out);

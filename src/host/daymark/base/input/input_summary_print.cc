@@ -3,10 +3,10 @@
 #include <span>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/input/input_summary.h"
 #include "daymark/base/input/phrases_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark {
@@ -200,7 +200,7 @@ std::string to_json(const InputSummary& summary) {
     const std::string& text = in_language(note.text, Language::english);
     out["notes"].push_back({{"name", note.name}, {"text", text}, {"warning", note.is_warning}});
   }
-  return out.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return print_json(out);
 }
 
 }  // namespace daymark

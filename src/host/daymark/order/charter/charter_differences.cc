@@ -1,8 +1,7 @@
 // differences: both charters as JSON, laid flat.
 #include <map>
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/base/json.h"
 #include "daymark/order/charter/charter_revision.h"
 #include "daymark/order/charter/charter_text.h"
 
@@ -62,7 +61,7 @@ void flatten(const std::string& path, const Json& value, FlatCharter& out) {
     for (const auto& [name, member] : value.items())
       flatten(joined_path(path, name), member, out);
   } else if (!value.is_array()) {
-    out[path] = value.is_string() ? value.get<std::string>() : value.dump();
+    out[path] = value.is_string() ? value.get<std::string>() : print_json(value);
   } else if (path.ends_with(".reads") || path == "ends") {
     out[path] = joined_words(value);
   } else {
@@ -72,7 +71,7 @@ void flatten(const std::string& path, const Json& value, FlatCharter& out) {
 
 FlatCharter flat(const Charter& charter) {
   FlatCharter out;
-  flatten({}, Json::parse(charter_to_json(charter)), out);
+  flatten({}, printed_json(charter_to_json(charter)), out);
   return out;
 }
 

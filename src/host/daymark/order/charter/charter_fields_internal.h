@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/order/edition.h"
 
 namespace daymark::order::internal {

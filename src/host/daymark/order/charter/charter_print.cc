@@ -1,8 +1,8 @@
 // Charter to JSON.
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/order/charter/charter_text.h"
 #include "daymark/order/charter/charter_words_internal.h"
@@ -111,7 +111,7 @@ std::string charter_to_json(const Charter& charter) {
   }
   for (std::size_t at = 0; at < charter.ends.size(); at += sizeof(Digest))
     out["ends"].push_back(to_hex(charter.ends.subspan(at, sizeof(Digest))));
-  return out.dump(2) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 }  // namespace daymark::order

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/order/charter/charter_fields_internal.h"
 #include "daymark/order/charter/charter_words_internal.h"
 #include "daymark/order/errors.h"

@@ -4,7 +4,7 @@
 #include <functional>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/order/charter/charter_draft_internal.h"
 #include "daymark/order/charter/charter_fields_internal.h"
 #include "daymark/order/charter/charter_words_internal.h"

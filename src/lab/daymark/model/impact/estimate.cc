@@ -4,8 +4,8 @@
 #include <cmath>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 
 namespace daymark::impact {
@@ -103,7 +103,7 @@ std::string to_json(const Estimate& answer) {
   out["simulation"] = answer.simulation;
   out["notes"] = answer.notes;
   out["agrees"] = answer.agrees();
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Estimate& answer) {

@@ -3,8 +3,8 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 
 namespace daymark::throughput {
@@ -109,7 +109,7 @@ std::string to_json(const StepReport& report) {
   memory["activations"] = step.memory.activations_gb;
   memory["available"] = report.training.chip.mem_gb.value_or(0);
   out["method"] = step_method;
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const StepReport& report) {
@@ -144,7 +144,7 @@ std::string to_json(const ServeReport& report) {
   out["memory_gb"]["cache"] = serving.cache_gb;
   out["memory_gb"]["available"] = report.system.chip.mem_gb.value_or(0);
   out["method"] = serve_method;
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const ServeReport& report) {

@@ -2,8 +2,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/redteam/threats/wording_internal.h"
@@ -137,7 +137,7 @@ std::string to_json(const ThreatReport& report) {
   out["not_played"] = list_json(report.unplayed, unplayed_json);
   out["false_alarms"] = list_json(report.alarms, alarm_json);
   out["honest_cost"] = list_json(report.costs, cost_json);
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 std::string to_text(const ThreatReport& report) {

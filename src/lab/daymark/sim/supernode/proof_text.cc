@@ -1,8 +1,8 @@
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/agent/words.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/sim/supernode/proof_verifier.h"
 
@@ -122,8 +122,8 @@ std::string to_json(const ProofVerdict& verdict, Language language) {
   out["moments"] = moments_json(verdict);
   const bool judged = verdict.result != bundle::BundleResult::refused;
   out["pods"] =
-      judged ? ProofJson::parse(cluster::to_json(verdict.pods, language)) : ProofJson(nullptr);
-  return out.dump(2, ' ', false, ProofJson::error_handler_t::replace);
+      judged ? printed_json(cluster::to_json(verdict.pods, language)) : ProofJson(nullptr);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::supernode

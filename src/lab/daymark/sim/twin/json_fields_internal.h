@@ -14,11 +14,9 @@
 #include <type_traits>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/errors.h"
 #include "daymark/base/failure.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/units.h"
 
 namespace daymark::twin::internal {

@@ -1,6 +1,7 @@
 #include <string>
 #include <type_traits>
 
+#include "daymark/base/json.h"
 #include "daymark/sim/twin/outcome.h"
 #include "daymark/sim/twin/plan_json_internal.h"
 
@@ -147,11 +148,11 @@ std::string answer_to_json(const Outcome<FleetOutcome>& answer) {
                     static_cast<std::uint16_t>(why.error.field), why.error.offset, why.subject,
                     why.detail};
   }
-  return internal::Writer::of(sent).dump();
+  return print_json(internal::Writer::of(sent));
 }
 
 Outcome<FleetOutcome> answer_from_json(std::string_view text) {
-  DAYMARK_TRY(Answer answer, internal::read_json<Answer>(text, "answer"));
+  DAYMARK_TRY(Answer answer, read_json<Answer>(text, "answer"));
   if (answer.outcome) return *std::move(answer.outcome);
   if (!answer.failure) return refuse(errc::json_malformed, "answer");
   const SentFailure& why = *answer.failure;
@@ -161,11 +162,11 @@ Outcome<FleetOutcome> answer_from_json(std::string_view text) {
 
 std::string outcome_to_json(const FleetOutcome& outcome) {
   FleetOutcome copy = outcome;
-  return internal::Writer::of(copy).dump();
+  return print_json(internal::Writer::of(copy));
 }
 
 Outcome<FleetOutcome> outcome_from_json(std::string_view text) {
-  return internal::read_json<FleetOutcome>(text, "outcome");
+  return read_json<FleetOutcome>(text, "outcome");
 }
 
 }  // namespace daymark::twin

@@ -2,9 +2,8 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/audit/bmc/phrases_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::bmc {
@@ -84,7 +83,7 @@ std::string to_json(std::span<const BmcResult> results, Language language) {
                            {"reports", one.reports},
                            {"problems", problems_json(one, language)}});
   }
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 }  // namespace daymark::bmc

@@ -8,7 +8,7 @@
 
 #include "daymark/audit/bmc/errors.h"
 #include "daymark/audit/inspection/beacon_timing.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/retry.h"
@@ -62,7 +62,7 @@ Outcome<std::string> path_of_link(std::string_view uri) {
 
 /// Returns null if the body is not a JSON object.
 json resource_in(const net::HttpResponse& response) {
-  auto out = daymark::internal::parse_json(response.body);
+  auto out = parse_json(response.body);
   return out && out->is_object() ? *std::move(out) : json();
 }
 
@@ -151,7 +151,7 @@ Outcome<void> RedfishClient::open_session() {
   if (!session_.empty()) std::ignore = send("DELETE", std::exchange(session_, {}));
   std::erase_if(headers_, [](const net::HttpHeader& one) { return one.name == "X-Auth-Token"; });
   const json login{{"UserName", credentials_.user}, {"Password", credentials_.password}};
-  DAYMARK_TRY(net::HttpResponse response, send("POST", sessions_, login.dump()));
+  DAYMARK_TRY(net::HttpResponse response, send("POST", sessions_, print_json(login)));
   if (response.status == 401 || response.status == 403) return refuse(errc::bmc_login, "");
   const json session = resource_in(response);
   response.body.clear();  // A Redfish error message can quote the password.
@@ -209,7 +209,8 @@ Outcome<std::vector<std::string>> RedfishClient::members(const std::string& coll
 }
 
 Outcome<Operation> RedfishClient::start(const std::string& action, const json& parameters) {
-  DAYMARK_TRY(const net::HttpResponse response, send_in_session("POST", action, parameters.dump()));
+  DAYMARK_TRY(const net::HttpResponse response,
+              send_in_session("POST", action, print_json(parameters)));
   DAYMARK_CHECK(check_success(response, action));
   return advance({}, response);
 }

@@ -5,11 +5,11 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/audit/inspection/errors.h"
 #include "daymark/audit/inspection/phrases_internal.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/device/errors.h"
 #include "daymark/evidence/errors.h"
@@ -205,7 +205,7 @@ std::string to_json(const AnswerReport& report, Language language) {
     out["left_out"].push_back(json_of_failure(one, language));
   for (const BeaconTiming& one : answer.timings)
     out["beacons"].push_back(json_of_timing(one, language));
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::inspection

@@ -3,9 +3,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/audit/serving/errors.h"
+#include "daymark/base/json.h"
 
 namespace daymark::serving {
 
@@ -131,7 +131,7 @@ std::string to_json(std::span<const ServerReport> reports, const std::string& as
   const Json out{{"open", std::ranges::any_of(reports, &ServerReport::is_open)},
                  {"list_as_of", as_of},
                  {"servers", std::move(servers)}};
-  return out.dump(2, ' ', false, Json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(std::span<const ServerReport> reports, const std::string& as_of,

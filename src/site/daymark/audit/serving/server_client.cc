@@ -1,10 +1,9 @@
 #include "daymark/audit/serving/server_client.h"
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/audit/serving/errors.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/net/url.h"
 
@@ -48,7 +47,7 @@ Outcome<nlohmann::json> json_in(Outcome<net::HttpResponse> answer, const std::st
     return refuse(errc::serving_redirect, path, sanitise(utf8_prefix(to, location_size_max)));
   }
   DAYMARK_TRY(const std::string body, net::body_of(*std::move(answer), path));
-  auto out = daymark::internal::parse_json(body);
+  auto out = parse_json(body);
   if (!out) return refuse(errc::serving_answer, path, "the response is not JSON");
   return *std::move(out);
 }

@@ -2,12 +2,10 @@
 
 #include <filesystem>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/cluster/errors.h"
 
 namespace daymark::cluster {
@@ -62,7 +60,7 @@ std::string print_quota_settings(const QuotaSettings& settings) {
                                    {"tls_ca", settings.trust.ca_file},
                                    {"tls_pin", settings.trust.pin},
                                    {"insecure_cleartext", settings.insecure_cleartext}};
-  return out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 }  // namespace

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_source_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/gpu_demand_internal.h"
@@ -60,9 +60,9 @@ bool is_scale(const ObjectField& request) {
 
 Outcome<json> parse_review(std::string_view body) {
   constexpr const char* subject = "AdmissionReview";
-  Result<json> document = internal::parse_json(body, object_depth_max);
+  Result<json> document = parse_json(body, object_depth_max);
   if (!document) {
-    const Outcome<json> why = internal::read_json(body, subject);
+    const Outcome<json> why = read_json(body, subject);
     return refuse(errc::json_malformed, subject, why ? "" : why.error().detail);
   }
   const std::string version = name_in(text_field(*document, "apiVersion"));
@@ -214,8 +214,7 @@ Outcome<ReviewResponse> answer_review(std::string_view body, const ReviewRules& 
   const json document{{"apiVersion", review_version},
                       {"kind", "AdmissionReview"},
                       {"response", answer_of(review, verdict)}};
-  ReviewResponse out{document.dump(-1, ' ', false, json::error_handler_t::replace),
-                     verdict.refusal.empty()};
+  ReviewResponse out{print_json(document), verdict.refusal.empty()};
   if (!review.dry_run) out.note = verdict.refusal + verdict.warning;
   return out;
 }

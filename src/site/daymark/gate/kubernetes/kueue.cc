@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/gate/admission_errors.h"
@@ -96,7 +96,7 @@ OrderedJson object_of(std::string_view api, const char* kind, OrderedJson metada
 }
 
 std::string dumped(const OrderedJson& object) {
-  return object.dump(-1, ' ', false, OrderedJson::error_handler_t::replace);
+  return print_json(object);
 }
 
 }  // namespace
@@ -108,7 +108,7 @@ std::string_view name_of(CheckState state) {
 
 Result<std::optional<WaitingWorkload>> parse_workload(std::string_view text, std::string_view check,
                                                       const AcceleratorNames& names) {
-  DAYMARK_TRY(const json workload, internal::parse_json(text, object_depth_max));
+  DAYMARK_TRY(const json workload, parse_json(text, object_depth_max));
   auto out = read_workload(workload, check, names, {}, default_gpus_per_node);
   if (!out) return std::unexpected(out.error().error);
   return *std::move(out);
@@ -120,9 +120,9 @@ Outcome<std::optional<WaitingWorkload>> read_workload(const json& workload, std:
                                                       std::uint32_t gpus_per_node) {
   const json& metadata = field_of(workload, "metadata");
   WaitingWorkload out;
-  DAYMARK_TRY(out.name, internal::text_member(metadata, "name"));
-  DAYMARK_TRY(out.space, internal::text_member(metadata, "namespace"));
-  DAYMARK_TRY(out.version, internal::text_member(metadata, "resourceVersion"));
+  DAYMARK_TRY(out.name, required_text_field(metadata, "name"));
+  DAYMARK_TRY(out.space, required_text_field(metadata, "namespace"));
+  DAYMARK_TRY(out.version, required_text_field(metadata, "resourceVersion"));
   const json& status = field_of(workload, "status");
   if (!waits_for(status, check)) return std::nullopt;
   std::optional<Failure> problem;
@@ -173,9 +173,9 @@ std::string print_check(const WaitingWorkload& workload, const CheckVerdict& ver
 Outcome<std::optional<std::string>> activate_check(std::string_view text, std::string_view api,
                                                    UnixMillis now) {
   constexpr const char* subject = "AdmissionCheck";
-  DAYMARK_TRY(const json check, about(internal::parse_json(text, object_depth_max), subject));
+  DAYMARK_TRY(const json check, about(parse_json(text, object_depth_max), subject));
   const json& metadata = field_of(check, "metadata");
-  DAYMARK_TRY(const std::string name, about(internal::text_member(metadata, "name"), subject));
+  DAYMARK_TRY(const std::string name, about(required_text_field(metadata, "name"), subject));
   const std::string controller = text_field(field_of(check, "spec"), "controllerName");
   if (controller != kueue_controller_name) {
     return refuse(

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/log.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/kueue_internal.h"
@@ -30,7 +30,7 @@ std::string version_of(const json& object) {
 
 /// Describes an error response, including the message if the body is a Kubernetes Status.
 std::string describe_response(const net::HttpResponse& answer) {
-  const Result<json> status = internal::parse_json(answer.body);
+  const Result<json> status = parse_json(answer.body);
   const std::string message = status ? text_field(*status, "message") : std::string();
   return fmt::format("{} {}", answer.status, message.empty() ? "(no message)" : message);
 }
@@ -40,7 +40,7 @@ Outcome<json> document_of(const ApiClient::Answer& answer, const std::string& pa
   if (!answer) return std::unexpected(answer.error());
   if (answer->status / 100 != 2)
     return refuse(errc::admission_api, path, describe_response(*answer));
-  return about(internal::parse_json(answer->body, answer_depth), path);
+  return about(parse_json(answer->body, answer_depth), path);
 }
 
 /// Splits a stream into lines.
@@ -178,7 +178,7 @@ Outcome<void> KueueController::watch() {
 }
 
 Outcome<void> KueueController::handle_event(std::string_view line) {
-  DAYMARK_TRY(const json event, about(internal::parse_json(line, answer_depth), "watch"));
+  DAYMARK_TRY(const json event, about(parse_json(line, answer_depth), "watch"));
   const std::string type = text_field(event, "type");
   const json& object = field_of(event, "object");
   if (type == "ERROR") {

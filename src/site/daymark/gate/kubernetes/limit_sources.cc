@@ -4,7 +4,7 @@
 #include "daymark/agent/transport.h"
 #include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/errors.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/cluster/quota_settings.h"

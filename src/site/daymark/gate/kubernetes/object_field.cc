@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/object_field_internal.h"
@@ -55,7 +56,7 @@ std::uint64_t ObjectField::count(std::uint64_t otherwise) const {
 
 std::uint64_t ObjectField::quantity() const {
   if (!exists()) return 0;
-  std::string written = value_->is_number() ? value_->dump() : std::string();
+  std::string written = value_->is_number() ? print_json(*value_) : std::string();
   if (value_->is_string()) written = value_->get<std::string>();
   // The API server removes the sign from built-in kinds, but not from custom resources.
   if (written.starts_with('+')) written.erase(0, 1);

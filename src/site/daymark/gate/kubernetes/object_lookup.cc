@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/object_lookup_internal.h"
 
@@ -50,7 +50,7 @@ Outcome<nlohmann::json> ObjectLookup::fetch(const std::string& path) const {
   if (objects_.size() >= requests_max || std::chrono::steady_clock::now() - start_ > time_max)
     return refuse(errc::admission_lookups, path);
   DAYMARK_TRY(const std::string text, fetch_(path));
-  return about(internal::parse_json(text, object_depth_max), path);
+  return about(parse_json(text, object_depth_max), path);
 }
 
 }  // namespace daymark::kubernetes

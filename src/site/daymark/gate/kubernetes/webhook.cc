@@ -1,7 +1,6 @@
 #include "daymark/gate/kubernetes/webhook.h"
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/base/json.h"
 #include "daymark/base/log.h"
 
 namespace daymark::kubernetes {
@@ -14,7 +13,7 @@ net::HttpResponse status_answer(unsigned code, const char* reason, const std::st
   const Json status{{"kind", "Status"},    {"apiVersion", "v1"}, {"metadata", Json::object()},
                     {"status", "Failure"}, {"message", message}, {"reason", reason},
                     {"code", code}};
-  return net::json_response(code, status.dump(-1, ' ', false, Json::error_handler_t::replace));
+  return net::json_response(code, print_json(status));
 }
 
 net::HttpResponse answer_admit(const net::HttpRequest& request, const ReviewRules& rules) {

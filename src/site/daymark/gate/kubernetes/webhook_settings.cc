@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/gate/admission_errors.h"
 
 namespace daymark::kubernetes {

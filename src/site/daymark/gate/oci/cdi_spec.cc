@@ -4,7 +4,8 @@
 #include <array>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
+
+#include "daymark/base/json.h"
 
 namespace daymark::oci {
 
@@ -91,7 +92,7 @@ std::string print_cdi(std::span<const AcceleratorFile> files, const CdiHook& hoo
   ordered_json document{{"cdiVersion", "0.5.0"}, {"kind", cdi_kind}};
   document["devices"] = std::move(devices);
   document["containerEdits"]["hooks"] = ordered_json::array({asks});
-  return document.dump(2, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+  return print_json(document, 2) + "\n";
 }
 
 }  // namespace daymark::oci

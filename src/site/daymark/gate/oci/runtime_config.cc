@@ -2,9 +2,7 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::oci {
 

@@ -11,7 +11,7 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/gate/permits/job_inspection.h"
 
 namespace daymark::permits {

@@ -4,9 +4,9 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/error_table.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::permits {
@@ -56,7 +56,7 @@ std::string to_json_line(const PermitLogEntry& note, UnixMillis time) {
   if (!note.cgroup.empty()) out["cgroup"] = note.cgroup;
   if (!note.program.empty()) out["program"] = note.program;
   if (!note.pod.empty()) out["pod"] = note.pod;
-  return out.dump(-1, ' ', false, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return print_json(out) + "\n";
 }
 
 std::string to_words(const PermitLogEntry& note) {

@@ -5,7 +5,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/gate/permits/errors.h"
 
 namespace daymark::permits {

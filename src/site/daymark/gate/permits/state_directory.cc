@@ -13,7 +13,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/node/job_names.h"
@@ -46,10 +46,10 @@ json job_json(const JobRecord& job) {
 
 Result<JobRecord> job_of(const json& object) {
   JobRecord out;
-  DAYMARK_TRY(out.name, internal::text_member(object, "name"));
-  DAYMARK_TRY(const std::string id, internal::text_member(object, "id"));
+  DAYMARK_TRY(out.name, required_text_field(object, "name"));
+  DAYMARK_TRY(const std::string id, required_text_field(object, "id"));
   DAYMARK_TRY(out.id.bytes, from_hex_fixed<JobId::size>(id));
-  DAYMARK_TRY(const std::string stage, internal::text_member(object, "stage"));
+  DAYMARK_TRY(const std::string stage, required_text_field(object, "stage"));
   const auto* const place = std::ranges::find(stage_names, stage);
   const auto chips = object.find("chips");
   const bool fits = place != stage_names.end() && chips != object.end() && chips->is_array() &&
@@ -57,7 +57,7 @@ Result<JobRecord> job_of(const json& object) {
   if (!fits) return fail(errc::json_malformed);
   out.stage = static_cast<gate::StopStage>(place - stage_names.begin());
   out.chips = chips->get<std::vector<std::string>>();
-  DAYMARK_TRY(const json* until, internal::member(object, "until_ms"));
+  DAYMARK_TRY(const json* until, required_field(object, "until_ms"));
   if (!until->is_number_integer()) return fail(errc::json_malformed);
   out.until.value = until->get<std::int64_t>();
   if (const auto reason = object.find("reason"); reason != object.end()) {
@@ -87,15 +87,15 @@ std::string print_gate_state(const GateState& state) {
   for (const JobRecord& job : state.jobs)
     jobs.push_back(job_json(job));
   const json out{{"open", state.is_open}, {"time_ms", state.time.value}, {"jobs", jobs}};
-  return out.dump(1, ' ', false, json::error_handler_t::replace) + "\n";
+  return print_json(out, 1) + "\n";
 }
 
 Result<GateState> parse_gate_state(const std::string& text) {
-  DAYMARK_TRY(const json document, internal::parse_json(text));
+  DAYMARK_TRY(const json document, parse_json(text));
   GateState out;
-  DAYMARK_TRY(const json* open, internal::member(document, "open"));
-  DAYMARK_TRY(const json* time, internal::member(document, "time_ms"));
-  DAYMARK_TRY(const json* jobs, internal::member(document, "jobs"));
+  DAYMARK_TRY(const json* open, required_field(document, "open"));
+  DAYMARK_TRY(const json* time, required_field(document, "time_ms"));
+  DAYMARK_TRY(const json* jobs, required_field(document, "jobs"));
   const bool fits = open->is_boolean() && time->is_number_integer() && jobs->is_array();
   if (!fits) return fail(errc::json_malformed);
   out.is_open = open->get<bool>();

@@ -4,9 +4,7 @@
 #include <optional>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/net/url.h"
 #include "daymark/sealing/release.h"
 
@@ -23,10 +21,10 @@ constexpr unsigned status_refused = 403;
 /// Returns nothing if the response is not a refusal by the policy.
 std::optional<Failure> parse_refusal(const net::HttpResponse& response) {
   if (response.status != status_refused) return std::nullopt;
-  const auto body = daymark::internal::parse_json(response.body);
+  const auto body = parse_json(response.body);
   if (!body) return std::nullopt;
-  const auto clause = daymark::internal::text_member(*body, "clause");
-  const auto detail = daymark::internal::text_member(*body, "detail");
+  const auto clause = required_text_field(*body, "clause");
+  const auto detail = required_text_field(*body, "detail");
   if (!clause || !detail || !body->contains("error")) return std::nullopt;
   const nlohmann::json& error = (*body)["error"];
   const bool has_code = error.is_object() && error.contains("code") &&

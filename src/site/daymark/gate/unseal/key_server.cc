@@ -2,12 +2,11 @@
 
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 
 namespace daymark::unseal {
 
@@ -25,7 +24,7 @@ net::HttpResponse refusal_response(const Failure& why) {
                    {"text", sentence(code, Language::english)}};
   const Json body{{"error", error}, {"clause", why.subject}, {"detail", why.detail}};
   constexpr unsigned forbidden = 403;
-  return net::json_response(forbidden, body.dump(-1, ' ', false, Json::error_handler_t::replace));
+  return net::json_response(forbidden, print_json(body));
 }
 
 }  // namespace

@@ -6,7 +6,7 @@
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/node/gpu_status.h"
 
@@ -45,7 +45,7 @@ Outcome<OrderJson> read_order(const AuthorityAddress& server, const GpuFacts& gp
   DAYMARK_TRY(net::HttpResponse response, probes.get(url, server.access));
   if (response.status == 403) return read_as_host(server, gpu, hash, probes);
   DAYMARK_TRY(const std::string body, accepted_body(std::move(response), url));
-  DAYMARK_TRY(const nlohmann::json order, about(internal::parse_json(body), url));
+  DAYMARK_TRY(const nlohmann::json order, about(parse_json(body), url));
   if (!order.is_object()) return refuse(errc::json_malformed, url);
   return OrderJson(order);
 }

@@ -2,10 +2,8 @@
 #include <algorithm>
 #include <future>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/node/health/facts_internal.h"
 #include "daymark/node/installation/production/local_roles.h"
@@ -29,8 +27,8 @@ Outcome<Millis> clock_offset(const std::string& url, const net::HttpAccess& acce
   certificate_end = response.certificate_end;
   DAYMARK_TRY(const std::string body, net::body_of(std::move(response), url));
   const UnixMillis after = probes.clock->now();
-  DAYMARK_TRY(const nlohmann::json health, about(internal::parse_json(body), url));
-  const auto theirs = from_rfc3339(internal::text_member(health, "time").value_or(""));
+  DAYMARK_TRY(const nlohmann::json health, about(parse_json(body), url));
+  const auto theirs = from_rfc3339(required_text_field(health, "time").value_or(""));
   if (!theirs || (before <= *theirs && *theirs <= after)) return Millis{};
   return (*theirs < before ? before : after) - *theirs;
 }
@@ -50,13 +48,13 @@ Outcome<void> add_logged_denial(const AuthorityAddress& server, agent::AgentStat
   const std::string id = to_hex(gpu.chip.view());
   DAYMARK_TRY(const std::string body,
               fetch(server.url + "/names?find=" + id, server.access, probes));
-  DAYMARK_TRY(const nlohmann::json found, about(internal::parse_json(body), server.url));
-  DAYMARK_TRY(const nlohmann::json* items, about(internal::member(found, "items"), server.url));
+  DAYMARK_TRY(const nlohmann::json found, about(parse_json(body), server.url));
+  DAYMARK_TRY(const nlohmann::json* items, about(required_field(found, "items"), server.url));
   for (const nlohmann::json& item : *items) {
-    const auto terms = internal::member(item, "denial_terms");
-    if (!terms || internal::text_member(item, "chip").value_or("") != id) continue;
+    const auto terms = required_field(item, "denial_terms");
+    if (!terms || required_text_field(item, "chip").value_or("") != id) continue;
     const auto text = [&](const char* name) {
-      return internal::text_member(**terms, name).value_or("");
+      return required_text_field(**terms, name).value_or("");
     };
     if (text("reason").empty()) continue;
     gpu.denial = utf8_prefix(text("reason"), order::reason_size_max);

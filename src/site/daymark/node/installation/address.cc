@@ -4,12 +4,11 @@
 #include <filesystem>
 #include <limits>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/client/client.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/net/endpoint.h"
@@ -145,7 +144,7 @@ bool is_same_connection(const Context& a, const Context& b) {
 /// Edits only these fields, because a party's context has relative paths that must stay so.
 Outcome<void> write_connection(const Directory& directory, const Context& connection) {
   DAYMARK_TRY(const std::string text, read_text(directory.context(), state_file_size_max));
-  auto context = nlohmann::ordered_json::parse(text, nullptr, false);
+  auto context = printed_json(text);
   if (!context.is_object()) return refuse(errc::json_malformed, directory.context());
   context["authority"] = connection.authority;
   for (const auto& [name, value] :
@@ -153,7 +152,7 @@ Outcome<void> write_connection(const Directory& directory, const Context& connec
     context.erase(name);
     if (!value.empty()) context[name] = value;
   }
-  return write_text(directory.context(), context.dump(2) + "\n");
+  return write_text(directory.context(), print_json(context, 2) + "\n");
 }
 
 AddressChange change_to(const RemoteAccess& access, const Context& present) {

@@ -5,13 +5,12 @@
 #include <cstdlib>
 #include <filesystem>
 
-#include <nlohmann/json.hpp>
 #include <unistd.h>
 
 #include "daymark/authority/client/client.h"
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/node/installation/host_report.h"
 #include "daymark/node/installation/state_files.h"
 
@@ -66,7 +65,7 @@ std::string print_context(const Context& context) {
            {"trial", context.trial},         {"chips", chips}};
   for (const auto& [name, member] : optional_context_fields)
     if (!(context.*member).empty()) out[name] = context.*member;
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 Result<Context> parse_context(std::string_view json) {

@@ -3,9 +3,8 @@
 #include <array>
 #include <filesystem>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/node/installation/state_files.h"
 
 namespace daymark::installation {
@@ -60,8 +59,7 @@ Outcome<void> save_host_options(const Directory& directory, const HostOptions& o
   nlohmann::ordered_json out;
   for (const HostOption& option : host_option_table)
     out[option.field] = options.*option.value;
-  return write_text(host_options_file(directory),
-                    out.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+  return write_text(host_options_file(directory), print_json(out, 2) + "\n");
 }
 
 std::vector<std::string> host_arguments(const HostOptions& options) {

@@ -1,10 +1,8 @@
 #include "daymark/node/installation/host_report.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/authority/client/client.h"
 #include "daymark/authority/protocol/errors.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 
 namespace daymark::installation {
 
@@ -20,7 +18,7 @@ Outcome<bool> report_host(const authority::AuthorityClient& server,
     if (names.size() < chips_per_request && &chip != &chips.back()) continue;
     nlohmann::json report{{"host", host_name()}, {"chips", names}};
     report.update(fields);
-    const std::string request = report.dump();
+    const std::string request = print_json(report);
     // The caller also supervises the services, so it must not wait long.
     const Outcome<std::string> body =
         server.post("/names", bytes_of(request), "application/json",

@@ -5,10 +5,9 @@
 #include <filesystem>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/file.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/state_files.h"
 
@@ -206,7 +205,7 @@ std::string print_settings(const Settings& settings) {
     for (const NodeRole duty : settings.joined->further_duties)
       out["joined"]["further_duties"].push_back(name_of(duty));
   }
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 Result<Settings> parse_settings(std::string_view json) {

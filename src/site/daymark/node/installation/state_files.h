@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "daymark/base/failure.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/settings.h"

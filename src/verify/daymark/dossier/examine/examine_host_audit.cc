@@ -3,7 +3,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
@@ -30,7 +30,7 @@ std::size_t vulnerable_versions(const AuditJson& audit) {
 }
 
 std::string text_in(const AuditJson& object, const char* name) {
-  return object.is_object() ? daymark::internal::text_member(object, name).value_or("") : "";
+  return object.is_object() ? required_text_field(object, name).value_or("") : "";
 }
 
 KnownVulnerability vulnerability_of(const AuditJson& version, const AuditJson& entry) {
@@ -64,8 +64,8 @@ std::string open_functions(const AuditJson& audit) {
   WordCount out;
   if (!audit.contains("management")) return {};
   for (const AuditJson& function : list_in(audit.at("management"), "functions")) {
-    const auto name = daymark::internal::text_member(function, "name");
-    const auto state = daymark::internal::text_member(function, "state");
+    const auto name = required_text_field(function, "name");
+    const auto state = required_text_field(function, "state");
     if (name && state && *state != "present") {
       out.add(fmt::format("{} ({})", *name, *state));
     }
@@ -91,7 +91,7 @@ void add_driver_summary(const AuditJson& audit, Translated& out) {
   if (!counts.is_object()) return add_line(out, phrase::driver_unlisted.format_all(version));
   const auto count = [&](const char* name) {
     const AuditJson value = counts.value(name, AuditJson());
-    return value.is_number_unsigned() ? value.dump() : "?";
+    return value.is_number_unsigned() ? print_json(value) : "?";
   };
   add_line(out, phrase::driver_counts.format_all(version, count("controls"), count("to_firmware"),
                                                  count("calls"), count("events")));
@@ -107,7 +107,7 @@ void add_driver_summary(const AuditJson& audit, Translated& out) {
 }  // namespace
 
 void examine_host_audit(const evidence::NamedContent& file, Context& context, Exhibit& out) {
-  const auto audit = daymark::internal::parse_json(evidence::plain_text(file.content));
+  const auto audit = parse_json(evidence::plain_text(file.content));
   if (!audit) return;
   Finding finding = finding_of(Proof::host, Bearing::declares, errc::dossier_host_word);
   finding.words = audit_in_words(*audit);

@@ -2,7 +2,7 @@
 #include <array>
 
 #include "daymark/base/input/table_reader.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/exhibit.h"
@@ -67,7 +67,7 @@ Kind by_own_form(ByteView content) {
 Kind by_json(std::string_view text) {
   if (is_answers_file(text)) return FileKind::answers;
   if (measurements::is_list_file(text)) return FileKind::measurement_list;
-  const auto document = daymark::internal::parse_json(text);
+  const auto document = parse_json(text);
   // Any array parses as a list of GPU reports, but one that names none is not a list of invalid
   // ones.
   const auto has_word = [&](const char* word) { return text.contains(word); };

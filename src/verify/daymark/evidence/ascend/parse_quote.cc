@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/ascend/errors.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"

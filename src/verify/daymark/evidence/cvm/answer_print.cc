@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/cvm/answer.h"
@@ -42,7 +42,7 @@ EvidenceVerdict as_item(const AnswerVerdict& answer) {
 }
 
 ordered_json items_json(std::span<const EvidenceVerdict> items) {
-  return ordered_json::parse(evidence::to_json(items), nullptr, false);
+  return printed_json(evidence::to_json(items));
 }
 
 ordered_json or_null(std::string_view text) {
@@ -193,7 +193,7 @@ std::string to_json(const AnswerVerdict& answer) {
   out["verdict"] = name_of(answer.verdict);
   if (!is_only_item) out["reason"] = items_json({&whole, 1})["reason"];
   if (!answer.vms.empty() || answer.device_reports != 0) out["answer"] = answer_json(answer);
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const AnswerVerdict& answer, Language language) {

@@ -1,7 +1,7 @@
 #include <array>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/log_body_internal.h"
@@ -102,7 +102,7 @@ constexpr std::array<BodyForm, 3> body_forms{{
 Result<void> check_log_body(const LogEntry& entry, const LoggedSignature& about) {
   for (const BodyForm& form : body_forms) {
     if (entry.kind != form.kind || entry.version != form.version) continue;
-    const auto document = internal::parse_json(text_of(entry.body));
+    const auto document = parse_json(text_of(entry.body));
     const bool same = document && json_text(*document, "kind") == form.kind &&
                       json_text(*document, "apiVersion") == form.version &&
                       form.is_about(json_value(*document, "spec"), about);

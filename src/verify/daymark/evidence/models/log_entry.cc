@@ -2,10 +2,9 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/encode.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/log_body_internal.h"
 #include "daymark/tlog/checkpoint.h"
@@ -55,7 +54,7 @@ std::string promised_text(const LogEntry& entry) {
                  {"integratedTime", entry.time->value / 1000},
                  {"logID", to_hex(entry.log)},
                  {"logIndex", entry.index}};
-  return out.dump();
+  return print_json(out);
 }
 
 /// The time that the log vouches for; nothing without a promise.

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_files.h"
@@ -154,7 +154,7 @@ std::string model_key_hint(const VerifyingKey& key) {
 
 Result<ModelBundle> parse_model_bundle(std::string_view text) {
   if (text.size() > model_bundle_max) return fail(errc::model_bundle_size, field::bundle_member);
-  const auto document = internal::parse_json(text);
+  const auto document = parse_json(text);
   if (!document || json_text(*document, "mediaType") != bundle_type) return bundle_refused();
   ModelBundle out;
   DAYMARK_CHECK(read_material(json_value(*document, "verificationMaterial"), out));
@@ -175,7 +175,7 @@ std::string model_signed_text(std::string_view payload) {
 }
 
 Result<ModelStatement> parse_model_statement(std::string_view text) {
-  const auto document = internal::parse_json(text);
+  const auto document = parse_json(text);
   if (!document || !document->is_object()) return statement_refused();
   const std::string predicate = json_text(*document, "predicateType");
   if (predicate.starts_with(old_predicate)) return fail(errc::model_version, field::bundle_member);
@@ -217,7 +217,7 @@ std::string write_model_statement(const ModelStatement& statement) {
                          {"subject", ordered_json::array({subject})},
                          {"predicateType", predicate_type},
                          {"predicate", predicate}};
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string write_model_bundle(const ModelBundle& bundle) {
@@ -233,7 +233,7 @@ std::string write_model_bundle(const ModelBundle& bundle) {
   out["mediaType"] = bundle_type;
   out["verificationMaterial"] = std::move(material);
   out["dsseEnvelope"] = std::move(envelope);
-  return out.dump();
+  return print_json(out);
 }
 
 }  // namespace daymark::evidence

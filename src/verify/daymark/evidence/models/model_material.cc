@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_material_internal.h"
 #include "daymark/tlog/merkle.h"
@@ -69,12 +69,12 @@ Result<LogProof> read_proof(const json& value) {
 }  // namespace
 
 std::string json_text(const json& object, const char* name) {
-  return internal::text_member(object, name).value_or("");
+  return required_text_field(object, name).value_or("");
 }
 
 const json& json_value(const json& object, const char* name) {
   static const json nothing;
-  const auto found = internal::member(object, name);
+  const auto found = required_field(object, name);
   return found ? **found : nothing;
 }
 

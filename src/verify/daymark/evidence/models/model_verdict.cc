@@ -1,10 +1,9 @@
 #include <algorithm>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_certificate_internal.h"
 #include "daymark/evidence/models/model_ignored.h"
@@ -169,7 +168,7 @@ std::string to_json(const ModelVerdict& verdict) {
                          {"ignore_paths", verdict.ignored},
                          {"left_out", verdict.left_out},
                          {"proof", proof_json(verdict.proof)}};
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::evidence

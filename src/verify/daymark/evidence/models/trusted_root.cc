@@ -1,7 +1,7 @@
 #include "daymark/evidence/models/trusted_root.h"
 
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_material_internal.h"
@@ -108,7 +108,7 @@ Result<void> read_authorities(const json& document, const char* name,
 
 Result<TrustedRoot> parse_trusted_root(std::string_view text) {
   if (text.size() > trusted_root_max) return root_refused();
-  DAYMARK_TRY(const json document, internal::parse_json(text));
+  DAYMARK_TRY(const json document, parse_json(text));
   const bool form = document.is_object() && json_text(document, "mediaType").starts_with(root_type);
   if (!form) return root_refused();
   TrustedRoot out;

@@ -4,7 +4,7 @@
 #include <array>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
@@ -90,7 +90,7 @@ std::vector<Byte> der_of(ByteView signature, std::size_t width) {
 
 Result<std::vector<Byte>> coordinate(const nlohmann::json& jwk, const char* name,
                                      const KindWords& words) {
-  const auto text = internal::text_member(jwk, name);
+  const auto text = required_text_field(jwk, name);
   if (!text) return key_refused();
   auto bytes = from_base64url(*text);
   if (!bytes) return key_refused();
@@ -153,18 +153,18 @@ Result<VerifyingKey> VerifyingKey::from_pem(std::string_view text) {
 
 Result<VerifyingKey> VerifyingKey::from_jwk(std::string_view json) {
   if (json.size() > key_text_max) return key_refused();
-  auto jwk = internal::parse_json(json);
+  auto jwk = parse_json(json);
   if (!jwk) return key_refused();
   // A set of one key, as services publish theirs.
   if (jwk->contains("keys") && jwk->at("keys").is_array() && jwk->at("keys").size() == 1)
     *jwk = nlohmann::json(jwk->at("keys").front());
-  const auto type = internal::text_member(*jwk, "kty");
-  const auto curve = internal::text_member(*jwk, "crv");
+  const auto type = required_text_field(*jwk, "kty");
+  const auto curve = required_text_field(*jwk, "crv");
   const auto* const words = std::ranges::find(kind_words, curve.value_or(""), &KindWords::curve);
   if (!type || words == kind_words.end()) return key_refused();
   const bool pair = words->kind != KeyKind::ed25519;
   if (*type != (pair ? "EC" : "OKP")) return key_refused();
-  const auto stated = internal::text_member(*jwk, "alg");
+  const auto stated = required_text_field(*jwk, "alg");
   if (jwk->contains("alg") && (!stated || !is_named(words->algorithm, *stated))) {
     return key_refused();
   }

@@ -1,8 +1,7 @@
 #include "daymark/evidence/tokens/ear.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tokens/ear_reader.h"
@@ -102,7 +101,7 @@ std::string to_ear(std::span<const EvidenceVerdict> verdicts, UnixMillis issued_
                     {"iat", issued_at.value / 1000},
                     {names.verifier, verifier},
                     {"submods", std::move(submodules)}};
-  return out.dump(2, ' ', false, EarJson::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::evidence

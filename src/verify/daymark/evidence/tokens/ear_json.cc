@@ -1,7 +1,7 @@
 // Attestation results in JSON, in the two spellings of their claims.
 #include <algorithm>
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/base64url_internal.h"
 #include "daymark/evidence/tokens/cose_key.h"
@@ -39,7 +39,7 @@ std::unexpected<Error> ear_json_refused() {
 }
 
 Result<std::string> ear_text(const json& object, const char* name) {
-  auto text = internal::text_member(object, name);
+  auto text = required_text_field(object, name);
   return text ? text : ear_json_refused();
 }
 
@@ -82,7 +82,7 @@ Result<void> json_vector(const json& object, EarSubmodule& out) {
 
 /// The attested key of Veraison's extension: DER of a public key, base64url.
 Result<void> check_key_attestation(const json& value) {
-  const auto text = internal::text_member(value, "akpub");
+  const auto text = required_text_field(value, "akpub");
   const auto der = text ? from_base64url(*text) : Result<std::vector<Byte>>(fail(Error{}));
   return der && VerifyingKey::from_spki(*der) ? ok() : ear_json_refused();
 }
@@ -119,7 +119,7 @@ Result<EarSubmodule> json_submodule(const std::string& name, const json& value,
   out.name = name;
   out.nested = is_nested_result(value, names);
   if (out.nested) return out;
-  const auto status = internal::member(value, names.status);
+  const auto status = required_field(value, names.status);
   if (!status) return ear_json_refused();
   DAYMARK_TRY(out.status, json_status(**status));
   if (value.contains(names.vector)) DAYMARK_CHECK(json_vector(value[names.vector], out));
@@ -149,7 +149,7 @@ bool has_other_spelling(const json& submodule, const EarNames& names) {
 }
 
 Result<void> json_head(const json& document, const EarNames& names, Ear& out) {
-  const auto issued = internal::member(document, "iat");
+  const auto issued = required_field(document, "iat");
   if (!issued) return ear_json_refused();
   DAYMARK_TRY(const std::int64_t seconds, ear_number(**issued));
   DAYMARK_TRY(out.issued_at, ear_time(seconds));
@@ -172,14 +172,14 @@ Result<void> json_head(const json& document, const EarNames& names, Ear& out) {
 }  // namespace
 
 Result<Ear> read_ear_json(std::string_view claims) {
-  const auto document = internal::parse_json(claims);
+  const auto document = parse_json(claims);
   if (!document || !document->is_object()) return fail(errc::jwt_json, field::token);
   Ear out;
   DAYMARK_TRY(out.profile, ear_text(*document, "eat_profile"));
   if (!is_ear_profile(out.profile)) return fail(errc::token_profile, field::claim);
   DAYMARK_TRY(const EarNames* const names, spelling_of(*document));
   DAYMARK_CHECK(json_head(*document, *names, out));
-  const auto submodules = internal::member(*document, "submods");
+  const auto submodules = required_field(*document, "submods");
   if (!submodules || !(*submodules)->is_object() || (*submodules)->empty() ||
       (*submodules)->size() > ear_submodules_max) {
     return ear_json_refused();

@@ -3,7 +3,7 @@
 #include <cmath>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/base64url_internal.h"
 #include "daymark/evidence/tokens/ear_reader.h"
@@ -38,7 +38,7 @@ bool has_prefixed(const json& claims, std::string_view prefix) {
 }
 
 JsonTokenKind kind_of_claims(const json& claims) {
-  const auto profile = internal::text_member(claims, "eat_profile");
+  const auto profile = required_text_field(claims, "eat_profile");
   const bool result = has_prefixed(claims, "ear.") || has_prefixed(claims, "ear_");
   if (result || (profile && is_ear_profile(*profile))) return JsonTokenKind::ear;
   return has_prefixed(claims, nras_prefix) ? JsonTokenKind::nras : JsonTokenKind::eat;
@@ -67,9 +67,9 @@ Result<void> json_nonces(const json& claims, JsonEat& out) {
 
 /// The verdict on all devices, or that on the measurements of one.
 std::optional<bool> nras_result(const json& claims) {
-  const auto overall = internal::member(claims, nras_overall);
+  const auto overall = required_field(claims, nras_overall);
   if (overall) return (*overall)->is_boolean() && (*overall)->get<bool>();
-  const auto measurements = internal::text_member(claims, "measres");
+  const auto measurements = required_text_field(claims, "measres");
   if (!measurements) return std::nullopt;
   return *measurements == "success" || *measurements == "comparison-successful";
 }
@@ -100,7 +100,7 @@ bool has_known_name(const json& claims) {
 JsonSubmodule json_submodule_of(std::string name, const json& value) {
   using enum JsonSubmodule::Form;
   JsonSubmodule out{std::move(name), unknown, {}};
-  if (value.is_object()) return {out.name, claims, value.dump()};
+  if (value.is_object()) return {out.name, claims, print_json(value)};
   if (value.is_string()) return {out.name, jwt, value.get<std::string>()};
   if (!value.is_array() || value.size() != 2) return out;
   if (value[0] == "DIGEST") return {out.name, digest, sha256_of(value[1])};
@@ -113,23 +113,23 @@ JsonSubmodule json_submodule_of(std::string name, const json& value) {
 
 JsonSubmodule read_json_selector(std::string_view text) {
   if (text.starts_with("eyJ")) return {{}, JsonSubmodule::Form::jwt, std::string(text)};
-  const auto value = internal::parse_json(text);
+  const auto value = parse_json(text);
   return value ? json_submodule_of({}, *value) : JsonSubmodule{};
 }
 
 JsonTokenKind json_token_kind(std::string_view claims) {
-  const auto document = internal::parse_json(claims);
+  const auto document = parse_json(claims);
   return document && document->is_object() ? kind_of_claims(*document) : JsonTokenKind::eat;
 }
 
 Result<JsonEat> read_eat_json(std::string_view claims) {
-  const auto document = internal::parse_json(claims);
+  const auto document = parse_json(claims);
   if (!document || !document->is_object()) return fail(errc::jwt_json, field::token);
   JsonEat out;
   out.kind = kind_of_claims(*document);
   out.known = out.kind != JsonTokenKind::eat || has_known_name(*document);
-  out.profile = internal::text_member(*document, "eat_profile").value_or("");
-  out.issuer = internal::text_member(*document, "iss").value_or("");
+  out.profile = required_text_field(*document, "eat_profile").value_or("");
+  out.issuer = required_text_field(*document, "iss").value_or("");
   DAYMARK_TRY(out.expires, json_time(*document, "exp"));
   DAYMARK_TRY(out.not_before, json_time(*document, "nbf"));
   DAYMARK_TRY(out.issued_at, json_time(*document, "iat"));

@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/base64url_internal.h"
@@ -23,13 +23,13 @@ Result<std::vector<Byte>> decoded(std::string_view part) {
 Result<std::string> json_part(std::string_view part) {
   DAYMARK_TRY(const auto bytes, decoded(part));
   std::string text(text_of(bytes));
-  const auto value = internal::parse_json(text);
+  const auto value = parse_json(text);
   if (!value || !value->is_object()) return fail(errc::jwt_json, field::token);
   return text;
 }
 
 Result<void> check_algorithm(const json& header, const VerifyingKey& key) {
-  const auto named = internal::text_member(header, "alg");
+  const auto named = required_text_field(header, "alg");
   if (!named) return fail(errc::jwt_algorithm, field::token_header);
   // RFC 8725 §3.1, §3.2. "none" comes in any case in attacks.
   const std::string lower = ascii_lower(*named);
@@ -45,13 +45,13 @@ Result<void> check_no_other_key(const json& header, const VerifyingKey& key) {
     if (header.contains(pointer)) return fail(errc::jwt_embedded_key, field::token_header);
   }
   if (!header.contains("jwk")) return ok();
-  const auto embedded = VerifyingKey::from_jwk(header["jwk"].dump());
+  const auto embedded = VerifyingKey::from_jwk(print_json(header["jwk"]));
   const bool same = embedded && embedded->thumbprint() == key.thumbprint();
   return same ? ok() : fail(errc::jwt_embedded_key, field::token_header);
 }
 
 Result<void> check_header(std::string_view text, const VerifyingKey& key) {
-  DAYMARK_TRY(const json header, internal::parse_json(text));
+  DAYMARK_TRY(const json header, parse_json(text));
   DAYMARK_CHECK(check_algorithm(header, key));
   // RFC 7515 §4.1.11; b64 (RFC 7797) would change what is signed.
   if (header.contains("crit") || header.contains("b64")) {

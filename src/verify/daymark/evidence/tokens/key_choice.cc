@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
@@ -35,9 +35,9 @@ std::string jwt_text_in(ByteView content) {
 std::vector<KeyHint> key_hints_in(const Result<Jwt>& jwt, const Result<CoseMessage>& cose) {
   std::vector<KeyHint> out;
   if (jwt) {
-    const nlohmann::json header = internal::parse_json(jwt->header).value_or(nullptr);
-    out.push_back({internal::text_member(header, "kid").value_or(""),
-                   internal::text_member(header, "alg").value_or("")});
+    const nlohmann::json header = parse_json(jwt->header).value_or(nullptr);
+    out.push_back({required_text_field(header, "kid").value_or(""),
+                   required_text_field(header, "alg").value_or("")});
   }
   if (!cose) return out;
   for (const CoseSignature& signature : cose->signatures) {

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "daymark/base/input/utf16.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 
 namespace daymark::evidence {
 
@@ -17,7 +17,7 @@ bool jwk_may_verify(const nlohmann::json& jwk) {
 }
 
 bool jwk_has_supported_curve(const nlohmann::json& jwk) {
-  const std::string curve = internal::text_member(jwk, "crv").value_or("");
+  const std::string curve = required_text_field(jwk, "crv").value_or("");
   return curve == "P-256" || curve == "P-384" || curve == "P-521" || curve == "Ed25519";
 }
 
@@ -27,13 +27,13 @@ std::optional<KeySet> parse_key_set(std::string_view text) {
   if (text.starts_with(utf8_byte_order_mark)) text.remove_prefix(utf8_byte_order_mark.size());
   const std::optional<std::endian> order = utf16_byte_order(text);
   const Result<nlohmann::json> set =
-      internal::parse_json(order ? from_utf16(text.substr(2), *order) : std::string(text));
+      parse_json(order ? from_utf16(text.substr(2), *order) : std::string(text));
   if (!set || !set->contains("keys") || !set->at("keys").is_array()) return std::nullopt;
   KeySet out;
   for (const nlohmann::json& jwk : set->at("keys")) {
-    KeySetEntry& entry = out.emplace_back(internal::text_member(jwk, "kid").value_or(""));
+    KeySetEntry& entry = out.emplace_back(required_text_field(jwk, "kid").value_or(""));
     entry.is_for_signatures = jwk_may_verify(jwk);
-    if (const auto key = VerifyingKey::from_jwk(jwk.dump())) entry.key = *key;
+    if (const auto key = VerifyingKey::from_jwk(print_json(jwk))) entry.key = *key;
     entry.is_damaged = !entry.key && entry.is_for_signatures && jwk_has_supported_curve(jwk);
   }
   return out;

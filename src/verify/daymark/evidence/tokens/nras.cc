@@ -1,5 +1,5 @@
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tokens/cose_message.h"
@@ -28,7 +28,7 @@ bool is_nras_answer(std::string_view text) {
 Result<NrasAnswer> read_nras_answer(std::string_view text) {
   const auto refused = fail(errc::token_form, field::token);
   if (text.size() > token_size_max) return refused;
-  const auto document = internal::parse_json(text);
+  const auto document = parse_json(text);
   const bool form = document && document->is_array() && !document->empty() &&
                     document->front().is_array() && document->front().size() == 2 &&
                     document->front()[1].is_string();

@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tokens/ear_internal.h"
@@ -127,12 +127,10 @@ Result<Explanation> explain_cose(ByteView content) {
 /// Every member of a JSON object as it stands there.
 void add_members(TokenWords& words, const std::string& prefix, std::string_view text) {
   constexpr std::size_t shown_most = 400;
-  const auto document = internal::parse_json(text);
+  const auto document = parse_json(text);
   if (!document || !document->is_object()) return words.line(prefix + "claims", std::string(text));
   for (const auto& [name, value] : document->items()) {
-    const std::string shown =
-        value.is_string() ? value.get<std::string>()
-                          : value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    const std::string shown = value.is_string() ? value.get<std::string>() : print_json(value);
     words.line(prefix + name, shown.substr(0, shown_most));
   }
 }
@@ -144,7 +142,7 @@ Result<Explanation> explain_claims(ByteView content, std::string_view header,
   if (!header.empty()) words.line("header", std::string(header));
   const auto ear = read_ear_json(claims);
   if (!ear) {
-    if (!internal::parse_json(claims)) return fail(errc::jwt_json, field::token);
+    if (!parse_json(claims)) return fail(errc::jwt_json, field::token);
     add_members(words, "", claims);
     const JsonTokenKind kind = json_token_kind(claims);
     if (kind == JsonTokenKind::ear)

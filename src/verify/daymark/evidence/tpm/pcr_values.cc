@@ -2,10 +2,8 @@
 #include <bit>
 #include <charconv>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
@@ -158,7 +156,7 @@ Result<PcrValues> values_of_bank(const json& bank, std::uint16_t hash) {
 }
 
 Result<PcrBanks> json_values(std::string_view text) {
-  DAYMARK_TRY(const json all, internal::parse_json(text));
+  DAYMARK_TRY(const json all, parse_json(text));
   // The banks may stand in "banks" or alone.
   const json& banks = all.contains("banks") ? all.at("banks") : all;
   if (!banks.is_object() || banks.empty()) return bad_values();

@@ -6,7 +6,7 @@
 #include <openssl/core_names.h>
 
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/der_internal.h"
 #include "daymark/evidence/pki/public_key_internal.h"
@@ -47,15 +47,15 @@ Result<std::vector<Byte>> azure_modulus(ByteView report) {
   for (std::size_t i = 4; i-- > 0;)
     count = count << 8U | report[azure_count_at + i];
   if (count > report.size() - azure_json_at) return fail(errc::ak_form, field::tpm_key);
-  const auto json = internal::parse_json(text_of(report.subspan(azure_json_at, count)));
+  const auto json = parse_json(text_of(report.subspan(azure_json_at, count)));
   if (!json || !json->is_object()) return fail(errc::ak_form, field::tpm_key);
   const auto keys = json->find("keys");
   if (keys == json->end() || !keys->is_array()) return fail(errc::ak_form, field::tpm_key);
   for (const nlohmann::json& key : *keys) {
-    const auto id = internal::text_member(key, "kid");
-    const auto kind = internal::text_member(key, "kty");
-    const auto power = internal::text_member(key, "e");
-    const auto modulus = internal::text_member(key, "n");
+    const auto id = required_text_field(key, "kid");
+    const auto kind = required_text_field(key, "kty");
+    const auto power = required_text_field(key, "e");
+    const auto modulus = required_text_field(key, "n");
     if (id != "HCLAkPub") continue;
     if (kind != "RSA" || power != "AQAB" || !modulus) break;
     const auto bytes = from_base64url(*modulus);

@@ -3,10 +3,8 @@
 #include <algorithm>
 #include <array>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/encode.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tpm/pcr_values_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
@@ -134,7 +132,7 @@ bool begins_statement(ByteView content) {
 bool is_tpm_file(ByteView content) {
   if (begins_statement(content)) return true;
   if (!begins_json(content)) return false;
-  const auto all = internal::parse_json(text_of(content));
+  const auto all = parse_json(text_of(content));
   return all && (member_of(*all, "tpm_quote") != nullptr || member_of(*all, "Quote") != nullptr ||
                  (member_of(*all, "message") != nullptr && member_of(*all, "pcrs") != nullptr));
 }
@@ -145,7 +143,7 @@ Result<TpmQuoteEvidence> parse_tpm_file(ByteView content) {
     out.attest.assign(content.begin(), content.end());
     return out;
   }
-  DAYMARK_TRY(const json all, internal::parse_json(text_of(content)));
+  DAYMARK_TRY(const json all, parse_json(text_of(content)));
   return member_of(all, "Quote") != nullptr ? go_file(all) : trustee_file(all);
 }
 

@@ -1,8 +1,8 @@
 #include "daymark/evidence/tpm/tpm_verdict.h"
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/governor/errors.h"
@@ -139,7 +139,7 @@ std::string to_json(const TpmVerdict& verdict) {
                  {"as_of", to_rfc3339(verdict.as_of)},
                  {"tpm", tpm_json(verdict)},
                  {"grounds", std::move(grounds)}};
-  return out.dump(2);
+  return print_json(out, 2);
 }
 
 std::string to_text(const TpmVerdict& verdict, Language language) {

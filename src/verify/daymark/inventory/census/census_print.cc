@@ -5,9 +5,9 @@
 #include <map>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/census/count_labels_internal.h"
@@ -140,7 +140,7 @@ std::string to_json(const Census& census) {
   out["chips"] = ordered_json::array();
   for (const CountedChip& chip : census.chips)
     out["chips"].push_back(chip_json(chip));
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_csv(const Census& census) {

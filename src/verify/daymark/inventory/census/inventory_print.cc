@@ -6,9 +6,9 @@
 #include <tuple>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
+#include "daymark/base/json.h"
 #include "daymark/inventory/census/packed_inventory.h"
 #include "daymark/inventory/list/vocabulary.h"
 
@@ -117,7 +117,7 @@ std::string inventory_json(const PrintedInventory& in) {
                          {"machines", in.inventory.machines},
                          {"sites", in.inventory.sites},
                          {"contradictions", std::move(contradictions)}};
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 /// `fact_of` takes the index of a GPU and a Fact, and `said_of` only the index.

@@ -2,11 +2,9 @@
 
 #include <array>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/encode.h"
 #include "daymark/base/input/encoding.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/firmware/errors.h"
 
@@ -79,7 +77,7 @@ std::string print_list(const MeasurementList& list, bool is_simulation) {
       group["measurements"].push_back({{"index", index}, {"hash", to_hex(hash)}});
     out["groups"].push_back(std::move(group));
   }
-  return out.dump(1, ' ', true, nlohmann::ordered_json::error_handler_t::replace) + "\n";
+  return print_ascii_json(out, 1) + "\n";
 }
 
 Outcome<MeasurementList> parse_list(ByteView content, const std::string& file, bool is_simulation) {

@@ -1,10 +1,9 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
@@ -83,12 +82,11 @@ ordered_json host_json(const HostResult& one, Language language) {
 
 ordered_json cloud_json(const CloudAnswer& one, Language language) {
   const evidence::cvm::AnswerVerdict& verdict = one.verdict;
-  return {
-      {"files", one.files},
-      {"verdict", evidence::name_of(verdict.verdict)},
-      {"reason", reason_json(verdict.reason, language)},
-      {"as_of", to_rfc3339(verdict.as_of)},
-      {"answer", ordered_json::parse(evidence::cvm::to_json(verdict), nullptr, false)["answer"]}};
+  return {{"files", one.files},
+          {"verdict", evidence::name_of(verdict.verdict)},
+          {"reason", reason_json(verdict.reason, language)},
+          {"as_of", to_rfc3339(verdict.as_of)},
+          {"answer", printed_json(evidence::cvm::to_json(verdict))["answer"]}};
 }
 
 ordered_json challenge_json(const ChallengeSummary& one) {
@@ -103,7 +101,7 @@ std::string lines_of(const Items& items, const Print& print) {
   std::string out = "[";
   for (const auto& item : items) {
     out += out.size() == 1 ? "\n    " : ",\n    ";
-    out += print(item).dump(-1, ' ', false, json::error_handler_t::replace);
+    out += print_json(print(item));
   }
   return out + (out.size() == 1 ? "]" : "\n  ]");
 }
@@ -115,20 +113,20 @@ std::optional<GpuStatus> status_named(const std::string& name) {
 
 Result<GpuResult> read_accelerator_line(const json& item) {
   GpuResult out;
-  DAYMARK_TRY(out.serial, daymark::internal::text_member(item, "serial"));
-  DAYMARK_TRY(out.hall, daymark::internal::text_member(item, "hall"));
-  DAYMARK_TRY(out.host, daymark::internal::text_member(item, "host"));
-  DAYMARK_TRY(const std::string status, daymark::internal::text_member(item, "standing"));
-  DAYMARK_TRY(const std::string level, daymark::internal::text_member(item, "level"));
-  DAYMARK_TRY(const json* const device, daymark::internal::member(item, "device"));
+  DAYMARK_TRY(out.serial, required_text_field(item, "serial"));
+  DAYMARK_TRY(out.hall, required_text_field(item, "hall"));
+  DAYMARK_TRY(out.host, required_text_field(item, "host"));
+  DAYMARK_TRY(const std::string status, required_text_field(item, "standing"));
+  DAYMARK_TRY(const std::string level, required_text_field(item, "level"));
+  DAYMARK_TRY(const json* const device, required_field(item, "device"));
   const auto known = status_named(status);
   const bool is_level = level.size() == 2 && level[0] == 'L' && level[1] >= '0' &&
                         level[1] <= static_cast<char>('0' + level_max);
   if (!known || !is_level) return fail(errc::stocktake_before);
   out.standing = *known;
   out.level = static_cast<Level>(level[1] - '0');
-  const auto* const signer = std::ranges::find(
-      signer_names, daymark::internal::text_member(item, "signer").value_or("none"));
+  const auto* const signer =
+      std::ranges::find(signer_names, required_text_field(item, "signer").value_or("none"));
   if (signer == signer_names.end()) return fail(errc::stocktake_before);
   out.signer = static_cast<Signer>(signer - signer_names.begin());
   if (device->is_string()) {
@@ -138,8 +136,8 @@ Result<GpuResult> read_accelerator_line(const json& item) {
 }
 
 Result<StocktakeResult> read_result(const json& all) {
-  DAYMARK_TRY(const std::string format, daymark::internal::text_member(all, "format"));
-  DAYMARK_TRY(const json* const items, daymark::internal::member(all, "accelerators"));
+  DAYMARK_TRY(const std::string format, required_text_field(all, "format"));
+  DAYMARK_TRY(const json* const items, required_field(all, "accelerators"));
   if (format != result_format || !items->is_array()) return fail(errc::stocktake_before);
   StocktakeResult out;
   for (const json& item : *items) {
@@ -152,7 +150,7 @@ Result<StocktakeResult> read_result(const json& all) {
     out.image = std::make_shared<const ImageAudit>(std::move(audit));
   }
   for (const json& item : all.value("challenges", json::array())) {
-    const auto from = from_rfc3339(daymark::internal::text_member(item, "from").value_or(""));
+    const auto from = from_rfc3339(required_text_field(item, "from").value_or(""));
     if (from) out.challenges.emplace_back().from = *from;
   }
   return out;
@@ -184,13 +182,12 @@ std::string to_json(const StocktakeResult& result, Language language) {
                     {"counts", std::move(counts)},
                     {"limits", limits_of(result, language)}};
   for (const std::string& mapping : result.mappings) {
-    if (const auto parsed = daymark::internal::parse_json(mapping))
-      head["mappings"].push_back(ordered_json(*parsed));
+    if (const auto parsed = parse_json(mapping)) head["mappings"].push_back(ordered_json(*parsed));
   }
   for (const auto& one : result.cloud_answers)
     head["cloud_answers"].push_back(cloud_json(*one, language));
   if (result.image) internal::add_image_json(result, language, head);
-  std::string out = head.dump(2, ' ', false, json::error_handler_t::replace);
+  std::string out = print_json(head, 2);
   out.resize(out.rfind('\n'));  // Remove the closing brace.
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };
   const auto print_host = [&](const auto& one) { return host_json(one, language); };
@@ -200,7 +197,7 @@ std::string to_json(const StocktakeResult& result, Language language) {
 }
 
 Result<StocktakeResult> parse_judgement(std::string_view text) {
-  const auto all = daymark::internal::parse_json(text);
+  const auto all = parse_json(text);
   const Result<StocktakeResult> out =
       all && all->is_object() ? read_result(*all) : fail(errc::stocktake_before);
   return out ? out : fail(errc::stocktake_before);

@@ -5,9 +5,8 @@
 #include <cmath>
 #include <set>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/basis.h"
@@ -168,7 +167,7 @@ std::string LocationPrinter::table(std::span<const Location> locations) const {
 Json LocationPrinter::json(const Location& location) const {
   constexpr std::array methods{"beacons", "probes", "ping"};
   const Observation& seen = location.observation;
-  Json out = Json::parse(to_json(location.verdict, language));
+  Json out = printed_json(to_json(location.verdict, language));
   if (!location.has_zone) {
     out["zone"] = nullptr;
     if (location.verdict.region) out["verdict"] = out["reason"] = nullptr;

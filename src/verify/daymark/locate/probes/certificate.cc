@@ -1,9 +1,7 @@
 #include "daymark/locate/probes/certificate.h"
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/encode.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/errors.h"
@@ -41,7 +39,7 @@ std::string print_certificate(const Certificate& certificate) {
     out["gpus"].push_back(
         {{"name", sanitise(gpu.name)}, {"attestation", to_base64(gpu.attestation)}});
   }
-  return out.dump(2) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 Outcome<Certificate> parse_certificate(std::string_view text, const std::string& file) {

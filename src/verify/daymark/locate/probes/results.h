@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "daymark/base/failure.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/geo/lat_lon.h"
 #include "daymark/locate/probes/challenge.h"
 

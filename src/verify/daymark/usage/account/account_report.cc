@@ -3,8 +3,8 @@
 #include <sstream>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/usage/account/account.h"
 #include "daymark/usage/account/account_remarks_internal.h"
@@ -163,7 +163,7 @@ ordered_json json_of(const UsageInterval& interval) {
 }
 
 std::string json_text_of(const ordered_json& value) {
-  return value.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(value, 2);
 }
 
 /// Writes a member of the outermost object, one element at a time.
@@ -220,7 +220,7 @@ void write_json(const Account& account, const std::string& file, std::ostream& o
       {"total", total_of(account)},
       {"remarks", remarks_with_input(account)},
   };
-  head["input"] = ordered_json::parse(daymark::to_json(account.input), nullptr, false);
+  head["input"] = printed_json(daymark::to_json(account.input));
   const std::string text = json_text_of(head);
   out << std::string_view(text).substr(0, text.rfind('\n'));
   write_json_list("chips", account.chips, out);

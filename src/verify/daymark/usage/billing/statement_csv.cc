@@ -3,10 +3,10 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/billing/statement.h"
 
@@ -104,7 +104,7 @@ CsvRow focus_row(const Statement& statement, const Table& table, const Line& lin
           {"ServiceSubcategory", "Other (Compute)"},
           {"SkuId", model},
           {"SkuPriceId", csv_cell(fmt::format("{} at {}", names[Column::model], price))},
-          {"Tags", csv_cell(tags.dump())},
+          {"Tags", csv_cell(print_json(tags))},
           {"x_Complete", statement.is_complete() ? "true" : "false"},
           {"x_LedgerHead", to_hex(statement.root)}};
 }

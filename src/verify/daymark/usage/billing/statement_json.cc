@@ -1,8 +1,7 @@
 #include <cmath>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/billing/statement.h"
 
@@ -113,7 +112,7 @@ std::string to_json(const Statement& statement, Language language) {
   }
   for (const GpuGap& gap : statement.gaps)
     out["gaps"].push_back(gap_json(gap));
-  return out.dump(2, ' ', false, StatementJson::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 }  // namespace daymark::billing

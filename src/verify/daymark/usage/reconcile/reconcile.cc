@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::usage {
@@ -70,7 +70,7 @@ bool all_agree(const Comparisons& comparisons) {
 }
 
 std::string to_json(const Comparisons& comparisons) {
-  return comparisons_json(comparisons).dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(comparisons_json(comparisons), 2);
 }
 
 std::string to_text(const Comparisons& comparisons) {
@@ -89,11 +89,11 @@ std::string to_json(const Reconciliation& reconciliation) {
   ordered_json out = comparisons_json(comparisons);
   out["complete"] = reconciliation.is_complete();
   if (!reconciliation.is_complete()) out["agrees"] = false;
-  if (accounting) out["input"] = ordered_json::parse(daymark::to_json(*accounting));
+  if (accounting) out["input"] = printed_json(daymark::to_json(*accounting));
   if (power) {
-    out[accounting ? "power_input" : "input"] = ordered_json::parse(daymark::to_json(*power));
+    out[accounting ? "power_input" : "input"] = printed_json(daymark::to_json(*power));
   }
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Reconciliation& reconciliation, Language language) {

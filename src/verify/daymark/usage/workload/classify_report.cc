@@ -2,8 +2,8 @@
 #include <cmath>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/usage/workload/classify.h"
 
@@ -35,7 +35,7 @@ std::string to_json(const std::vector<Verdict>& verdicts) {
   ordered_json out = ordered_json::array();
   for (const Verdict& verdict : verdicts)
     out.push_back(json_of(verdict));
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const std::vector<Verdict>& verdicts, const Model& model) {
@@ -63,14 +63,14 @@ std::string to_text(const std::vector<Verdict>& verdicts, const Model& model) {
 }
 
 std::string to_json(const Classification& result) {
-  const auto input = ordered_json::parse(daymark::to_json(result.input), nullptr, false);
+  const auto input = printed_json(daymark::to_json(result.input));
   ordered_json out = ordered_json::array();
   for (const Verdict& verdict : result.verdicts) {
     out.push_back(json_of(verdict));
     out.back()["name"] = verdict.name;
     out.back()["input"] = input;
   }
-  return out.dump(2, ' ', false, ordered_json::error_handler_t::replace);
+  return print_json(out, 2);
 }
 
 std::string to_text(const Classification& result, const Model& model, Language language) {

@@ -2,18 +2,14 @@
 
 #include <algorithm>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/file.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/usage/errors.h"
 
 namespace daymark::workload {
 
 namespace {
 
-using daymark::internal::member;
-using daymark::internal::text_member;
 using nlohmann::json;
 using nlohmann::ordered_json;
 
@@ -28,7 +24,7 @@ std::unexpected<Error> malformed() {
 }
 
 Result<double> number_within(const json& object, const char* name, double lowest, double highest) {
-  DAYMARK_TRY(const json* const value, member(object, name));
+  DAYMARK_TRY(const json* const value, required_field(object, name));
   if (!value->is_number()) return malformed();
   const double out = value->get<double>();
   return out >= lowest && out <= highest ? Result<double>(out) : malformed();
@@ -36,25 +32,25 @@ Result<double> number_within(const json& object, const char* name, double lowest
 
 /// The field is null if the feature was not recorded.
 Result<std::optional<double>> figure_of(const json& run, const char* name) {
-  DAYMARK_TRY(const json* const value, member(run, name));
+  DAYMARK_TRY(const json* const value, required_field(run, name));
   if (value->is_null()) return std::nullopt;
   DAYMARK_TRY(const double out, number_within(run, name, 0, 1));
   return out;
 }
 
 Result<Workload> workload_of(const json& run) {
-  DAYMARK_TRY(const std::string name, text_member(run, "class"));
+  DAYMARK_TRY(const std::string name, required_text_field(run, "class"));
   const std::optional<Workload> out = workload_named(name);
   return out ? Result<Workload>(*out) : malformed();
 }
 
 Result<KnownRun> run_of(const json& run) {
   KnownRun out;
-  DAYMARK_TRY(out.name, text_member(run, "run"));
+  DAYMARK_TRY(out.name, required_text_field(run, "run"));
   DAYMARK_TRY(out.workload, workload_of(run));
-  DAYMARK_TRY(out.what, text_member(run, "workload"));
-  DAYMARK_TRY(out.chip, text_member(run, "chip"));
-  DAYMARK_TRY(out.source, text_member(run, "source"));
+  DAYMARK_TRY(out.what, required_text_field(run, "workload"));
+  DAYMARK_TRY(out.chip, required_text_field(run, "chip"));
+  DAYMARK_TRY(out.source, required_text_field(run, "source"));
   DAYMARK_TRY(out.figures.memory, figure_of(run, memory_name));
   DAYMARK_TRY(out.figures.tensor, figure_of(run, tensor_name));
   return out;
@@ -62,11 +58,11 @@ Result<KnownRun> run_of(const json& run) {
 
 Result<UnseenRun> unseen_of(const json& run) {
   UnseenRun out;
-  DAYMARK_TRY(out.name, text_member(run, "run"));
+  DAYMARK_TRY(out.name, required_text_field(run, "run"));
   DAYMARK_TRY(out.workload, workload_of(run));
   DAYMARK_TRY(const double windows, number_within(run, "windows", 0, 1e9));
   out.windows = static_cast<std::uint64_t>(windows);
-  DAYMARK_TRY(const json* const answers, member(run, "answers"));
+  DAYMARK_TRY(const json* const answers, required_field(run, "answers"));
   for (std::size_t i = 0; i < names.size(); ++i) {
     DAYMARK_TRY(out.answers.at(i), number_within(*answers, names.at(i), 0, 1));
   }
@@ -76,7 +72,7 @@ Result<UnseenRun> unseen_of(const json& run) {
 template <class Run>
 Result<void> read_runs(const json& model, const char* name, Result<Run> (*read)(const json&),
                        std::vector<Run>& out) {
-  DAYMARK_TRY(const json* const runs, member(model, name));
+  DAYMARK_TRY(const json* const runs, required_field(model, name));
   if (!runs->is_array() || runs->size() > runs_most) return malformed();
   for (const json& run : *runs) {
     DAYMARK_TRY(Run one, read(run));
@@ -87,7 +83,7 @@ Result<void> read_runs(const json& model, const char* name, Result<Run> (*read)(
 
 Result<Model> model_of(const json& model) {
   Model out;
-  DAYMARK_TRY(out.date, text_member(model, "date"));
+  DAYMARK_TRY(out.date, required_text_field(model, "date"));
   DAYMARK_TRY(out.variety.spread, number_within(model, "spread", 0.001, 1));
   DAYMARK_TRY(out.variety.unseen, number_within(model, "unseen_weight", 0.001, 100));
   DAYMARK_TRY(out.least, number_within(model, "least_probability", 0.34, 1));
@@ -142,7 +138,7 @@ std::optional<Workload> workload_named(std::string_view name) {
 }
 
 Result<Model> parse_model(std::string_view json_text) {
-  const Result<json> read = daymark::internal::parse_json(json_text);
+  const Result<json> read = parse_json(json_text);
   if (!read) return malformed();
   Result<Model> out = model_of(*read);
   // A missing field gives the same error as a value out of range.
@@ -161,7 +157,7 @@ std::string to_json(const Model& model) {
                          {"least_probability", model.least},
                          {"runs", list_of(model.runs)},
                          {"unseen_runs", list_of(model.unseen)}};
-  return out.dump(1, ' ', false, ordered_json::error_handler_t::replace) + "\n";
+  return print_json(out, 1) + "\n";
 }
 
 }  // namespace daymark::workload

@@ -6,10 +6,10 @@
 #include <map>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/node/health/probes.h"
 #include "daymark/node/health/report/redaction.h"
 
@@ -257,7 +257,7 @@ Outcome<void> check_report_path(const std::string& path) {
 
 Outcome<void> write_bug_report(const std::string& path, const BugReport& report) {
   DAYMARK_CHECK(check_report_path(path));
-  return write_text(path, bug_report_json(report).dump(2) + "\n");
+  return write_text(path, print_json(bug_report_json(report), 2) + "\n");
 }
 
 }  // namespace daymark::health

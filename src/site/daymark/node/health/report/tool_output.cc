@@ -6,12 +6,11 @@
 #include <sstream>
 
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/input/cell_number.h"
 #include "daymark/base/input/cell_words.h"
 #include "daymark/base/input/table_reader.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/device/matching.h"
 #include "daymark/usage/telemetry/telemetry_values_internal.h"
@@ -83,7 +82,7 @@ std::string amd_text(const nlohmann::json& gpu, const char* path) {
   if (!gpu.contains(pointer)) return "";
   const nlohmann::json& value = gpu[pointer];
   if (value.is_object()) return amd_text(value, "/value") + " " + amd_text(value, "/unit");
-  return tool_text(value.is_string() ? value.get<std::string>() : value.dump());
+  return tool_text(value.is_string() ? value.get<std::string>() : print_json(value));
 }
 
 /// ROCm 6 prints an array of GPUs. ROCm 7 wraps it in {"gpu_data": ...}, except for `list`.

@@ -3,10 +3,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/device/errors.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/gpus/gpu_update.h"
@@ -76,8 +75,7 @@ Outcome<void> save_missed_gpus(const Directory& directory, const Settings& setti
                      {"detail", why.detail}});
   }
   if (!items.empty() && awaits_gpus(settings, survey)) {
-    return write_text(missed_gpus_file(directory),
-                      items.dump(2, ' ', false, nlohmann::json::error_handler_t::replace) + "\n");
+    return write_text(missed_gpus_file(directory), print_json(items, 2) + "\n");
   }
   std::error_code none;
   std::filesystem::remove(missed_gpus_file(directory), none);

@@ -5,12 +5,10 @@
 #include <set>
 #include <utility>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/log.h"
 #include "daymark/node/installation/production/secret_keys.h"
 #include "daymark/node/installation/state_files.h"
@@ -108,7 +106,7 @@ Outcome<std::size_t> record_handover(const Directory& directory, const order::Ch
   }
   const nlohmann::ordered_json out{
       {"party", record.party}, {"binds_at", to_rfc3339(binds_at)}, {"keys", record.keys}};
-  DAYMARK_CHECK(write_text(handover_file(directory), out.dump(2) + "\n"));
+  DAYMARK_CHECK(write_text(handover_file(directory), print_json(out, 2) + "\n"));
   return count;
 }
 

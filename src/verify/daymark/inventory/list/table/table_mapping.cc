@@ -1,10 +1,9 @@
 #include "daymark/inventory/list/table/table_mapping.h"
 
 #include <fnmatch.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/input/encoding.h"
-#include "daymark/base/json_node.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/table/table_header_internal.h"
@@ -147,7 +146,7 @@ std::string print_mappings(std::span<const TableMapping> mappings) {
     if (mapping.counts_unrecognised) table["count_unrecognised"] = *mapping.counts_unrecognised;
     if (mapping.adds_repeats) table["add_repeats"] = *mapping.adds_repeats;
   }
-  return out.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  return print_json(out, 2) + "\n";
 }
 
 Outcome<std::vector<TableMapping>> parse_mappings(std::string_view text, const std::string& file) {

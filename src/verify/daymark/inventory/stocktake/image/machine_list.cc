@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
@@ -159,7 +159,7 @@ Result<ImagePcrs> parse_approved_image(ByteView content, const InventoryList& in
     if (value.size() != sizeof(Digest)) return fail(errc::image_measurements);
     out.at(i) = array_of<sizeof(Digest)>(value);
   }
-  const auto all = daymark::internal::parse_json(evidence::plain_text(content));
+  const auto all = parse_json(evidence::plain_text(content));
   const bool lacks_driver = all && all->contains("has_driver") && all->at("has_driver") == false;
   const auto is_gpu = [](const ExpectedAccelerator& row) { return chassis_of(row.serial).empty(); };
   if (lacks_driver && std::ranges::any_of(inventory.accelerators, is_gpu))

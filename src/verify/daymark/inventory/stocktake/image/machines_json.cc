@@ -1,6 +1,6 @@
 // The part of a result's JSON that describes the machines of an image audit.
 #include "daymark/base/hex.h"
-#include "daymark/base/json_internal.h"
+#include "daymark/base/json.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/messages.h"
 #include "daymark/inventory/stocktake/result_json_internal.h"
@@ -66,11 +66,11 @@ Result<ImageAudit> read_known_firmware(const json& audit) {
   const auto digest_of = [](const json& text) {
     return from_hex_fixed<sizeof(Digest)>(text.is_string() ? text.get<std::string>() : "");
   };
-  DAYMARK_TRY(const json* const items, daymark::internal::member(audit, "known_firmware"));
+  DAYMARK_TRY(const json* const items, required_field(audit, "known_firmware"));
   ImageAudit out;
   for (const json& item : *items) {
-    DAYMARK_TRY(const json* const name, daymark::internal::member(item, "endorsement_key"));
-    DAYMARK_TRY(const json* const values, daymark::internal::member(item, "firmware_pcrs"));
+    DAYMARK_TRY(const json* const name, required_field(item, "endorsement_key"));
+    DAYMARK_TRY(const json* const values, required_field(item, "firmware_pcrs"));
     DAYMARK_TRY(const Digest key, digest_of(*name));
     FirmwarePcrs& firmware = out.known_firmware[key];
     if (!values->is_array() || values->size() != firmware.size())

@@ -1,5 +1,7 @@
-// Reads JSON files that people write. Every error names the path of the field that is wrong, such
-// as "bounds.notice" or "parties[2].key".
+// Reads and writes JSON. parse_json() is the parser for all input, and print_json() writes all
+// output. The functions that end in _field look up one field of a message from another program. For
+// a document that people write, use JsonNode, whose errors name the path of the field that is
+// wrong, such as "bounds.notice" or "parties[2].key".
 #pragma once
 
 #include <concepts>
@@ -15,7 +17,7 @@
 #include <utility>
 #include <vector>
 
-#include <nlohmann/json_fwd.hpp>
+#include <nlohmann/json.hpp>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/failure.h"
@@ -24,6 +26,48 @@
 
 namespace daymark {
 
+inline constexpr int json_depth_max = 32;
+
+/// Parses one JSON value with nothing after it (RFC 8259), and skips a byte order mark.
+/// Errors: errc::json_malformed for bad syntax, a field that appears twice in one object (RFC 8259
+/// §4 leaves its meaning open) or more than `depth_max` nested containers.
+[[nodiscard]] Result<nlohmann::json> parse_json(std::string_view text,
+                                                int depth_max = json_depth_max);
+
+/// Like parse_json(), with an error about `subject` that gives the line, the column and the cause.
+[[nodiscard]] Outcome<nlohmann::json> read_json(std::string_view text, std::string subject);
+
+/// Parses what this program has printed itself, to embed it in a larger document. It keeps the
+/// order of the fields. Text that is not JSON gives null.
+[[nodiscard]] nlohmann::ordered_json printed_json(std::string_view text);
+
+/// Prints one line if `indent` is negative. Bytes that are not UTF-8 become U+FFFD.
+[[nodiscard]] std::string print_json(const nlohmann::json& value, int indent = -1);
+[[nodiscard]] std::string print_json(const nlohmann::ordered_json& value, int indent = -1);
+/// Like print_json(), with an escape sequence for each character that is not ASCII.
+[[nodiscard]] std::string print_ascii_json(const nlohmann::ordered_json& value, int indent = -1);
+
+/// A value as a message shows it: at most 40 bytes, or "an object" or "a list".
+[[nodiscard]] std::string shown_json(const nlohmann::json& value);
+
+/// Errors: errc::json_malformed if the field is missing or `object` is not an object.
+[[nodiscard]] Result<const nlohmann::json*> required_field(const nlohmann::json& object,
+                                                           std::string_view name);
+/// Errors: also if the field is not a string.
+[[nodiscard]] Result<std::string> required_text_field(const nlohmann::json& object,
+                                                      std::string_view name);
+
+/// Returns null if the field is missing or `object` is not an object.
+[[nodiscard]] const nlohmann::json& json_field(const nlohmann::json& object, std::string_view name);
+/// Returns an empty string if the field is not a string.
+[[nodiscard]] std::string text_field(const nlohmann::json& object, std::string_view name);
+/// Returns nothing unless the field is a whole number that is not negative.
+[[nodiscard]] std::optional<std::uint64_t> number_field(const nlohmann::json& object,
+                                                        std::string_view name);
+/// Returns nothing unless the field is an RFC 3339 time.
+[[nodiscard]] std::optional<UnixMillis> time_field(const nlohmann::json& object,
+                                                   std::string_view name);
+
 /// Says how the errors in a document are reported.
 struct JsonFile {
   std::string name;                  ///< The subject of each error.
@@ -31,6 +75,8 @@ struct JsonFile {
   /// Charters and policies report differently: the subject is the path of the field, the detail is
   /// its value, and a bad duration, time or hexadecimal string has its own error code.
   bool path_is_subject = false;
+  /// If it is set, JsonNode's lenient functions store the first problem that they find here.
+  std::optional<Failure>* first_problem = nullptr;
 };
 
 /// A view of one value in a JsonDocument, which must outlive it.
@@ -104,6 +150,21 @@ class JsonNode {
   /// Reads an RFC 3339 time in whole seconds.
   [[nodiscard]] Outcome<UnixMillis> time() const;
 
+  // The lenient functions treat null, a missing field and a value of the wrong type alike. They
+  // store a wrong type in JsonFile::first_problem, so that the caller checks only once, at the end.
+
+  [[nodiscard]] JsonNode operator[](std::string_view name) const;
+  [[nodiscard]] std::vector<Field> fields_or_none() const;
+  /// A list of more than 10,000 items is a problem too.
+  [[nodiscard]] std::vector<JsonNode> items_or_none() const;
+  [[nodiscard]] std::string text_or_empty() const;
+  [[nodiscard]] bool is_true() const;
+  [[nodiscard]] std::uint64_t number_or(std::uint64_t otherwise) const;
+  /// Stores a problem whose subject is the path, unless one is stored already.
+  void store_problem(Error error, std::string detail = {}) const;
+  /// Stores the problem "must be RULE".
+  void store_must_be(std::string_view rule) const;
+
   /// Returns the error `"PATH" must be RULE, not VALUE`. `code` applies if the path is the subject.
   [[nodiscard]] std::unexpected<Failure> must_be(std::string_view rule,
                                                  Errc code = errc::json_malformed) const;
@@ -121,6 +182,7 @@ class JsonNode {
   [[nodiscard]] const std::string& path() const { return path_; }
 
  private:
+  [[nodiscard]] bool expect(bool has_type, std::string_view rule) const;
   [[nodiscard]] JsonNode child(const nlohmann::json& value, std::string path) const;
   [[nodiscard]] std::string path_of(std::string_view name) const;
   [[nodiscard]] Outcome<std::uint64_t> whole_number(std::uint64_t least, std::uint64_t most) const;
@@ -135,8 +197,7 @@ class JsonNode {
 /// Owns a parsed document. Moving it does not invalidate its nodes.
 class JsonDocument {
  public:
-  /// Rejects duplicate fields and deep nesting, and skips a byte order mark.
-  /// Errors: errc::json_malformed, with the line and column of a syntax error.
+  /// Errors: those of read_json().
   [[nodiscard]] static Outcome<JsonDocument> parse(std::string_view text, JsonFile file);
 
   /// The paths of all fields begin with `path`.
