@@ -9,9 +9,9 @@
 #include "common/authority_access.h"
 #include "common/command_tree.h"
 #include "common/commands.h"
-#include "common/file_kind.h"
 #include "common/output_guard.h"
 #include "common/usage_error.h"
+#include "verify/file_kind.h"
 #include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>

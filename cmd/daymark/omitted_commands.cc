@@ -3,22 +3,16 @@
 #include <initializer_list>
 #include <string>
 
+#include "allocation/watch.h"
 #include "audit/egress.h"
+#include "audit/firmware.h"
 #include "common/commands.h"
-#include "common/file_kind.h"
-#include "evidence/compare.h"
 #include "evidence/fetch.h"
 #include "gate/ask.h"
 #include "gate/job.h"
-#include "gate/subcommands.h"
-#include "host/stocktake.h"
 #include "locate/options.h"
-#include "locate/subcommands.h"
-#include "log/subcommands.h"
-#include "pod/subcommands.h"
-#include "pod/watch.h"
-#include "seal/subcommands.h"
-#include "usage/subcommands.h"
+#include "service/host_stocktake.h"
+#include "verify/file_kind.h"
 
 #include "daymark/base/errors.h"
 

@@ -1,7 +1,6 @@
 // daymark audit serving: reports the versions, models and exposed endpoints of model servers.
 #include <algorithm>
 
-#include "audit/subcommands.h"
 #include "common/data_files.h"
 #include <fmt/format.h>
 

@@ -1,6 +1,5 @@
 // daymark charter amend: the next revision of a charter, for an `amend` order.
 #include "charter/report.h"
-#include "charter/subcommands.h"
 #include "common/amending.h"
 #include "common/authority_access.h"
 #include "common/order_summary.h"

@@ -1,6 +1,5 @@
 // daymark charter new|show|check|amend: who may do what to a fleet.
 #include "charter/report.h"
-#include "charter/subcommands.h"
 #include "common/amending.h"
 #include "common/commands.h"
 #include "common/profile_option.h"

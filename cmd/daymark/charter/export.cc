@@ -1,6 +1,5 @@
 // daymark charter export: saves the charter in force, proved from a charter that the user trusts.
 #include "charter/report.h"
-#include "charter/subcommands.h"
 #include "common/home.h"
 #include "common/proposing.h"
 #include <fmt/format.h>

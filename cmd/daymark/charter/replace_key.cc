@@ -1,5 +1,4 @@
 // daymark charter replace-key: replaces a party's lost key.
-#include "charter/subcommands.h"
 #include "common/amending.h"
 
 namespace daymark::cli {

@@ -1,5 +1,4 @@
 // daymark charter upgrade: amends the charter to the newest edition.
-#include "charter/subcommands.h"
 #include "common/amending.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>

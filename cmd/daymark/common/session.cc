@@ -4,9 +4,9 @@
 #include <filesystem>
 #include <iostream>
 
-#include "common/file_kind.h"
 #include "common/localised.h"
 #include "common/phrases.h"
+#include "verify/file_kind.h"
 #include <fmt/format.h>
 #include <unistd.h>
 

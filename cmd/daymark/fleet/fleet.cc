@@ -1,7 +1,6 @@
 // daymark fleet: imports inventory lists and compares them with the authority's records.
 #include "common/commands.h"
 #include "common/home.h"
-#include "fleet/subcommands.h"
 
 #include "daymark/node/installation/directory.h"
 

@@ -1,7 +1,6 @@
 // daymark gate approve: lists of approved programs, with their libraries and signed models.
 
 #include "gate/model.h"
-#include "gate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

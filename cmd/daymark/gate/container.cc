@@ -2,7 +2,6 @@
 #include <filesystem>
 
 #include "common/home.h"
-#include "gate/subcommands.h"
 #include <fmt/format.h>
 #include <unistd.h>
 

@@ -5,7 +5,6 @@
 #include "common/home.h"
 #include "gate/enforce_dry_run.h"
 #include "gate/enforce_show.h"
-#include "gate/subcommands.h"
 
 #include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"

@@ -5,7 +5,6 @@
 
 #include "common/home.h"
 #include "gate/calling_user.h"
-#include "gate/subcommands.h"
 #include <unistd.h>
 
 #include "daymark/base/shell.h"

@@ -3,7 +3,6 @@
 #include "common/home.h"
 #include "gate/calling_user.h"
 #include "gate/enforce_show.h"
-#include "gate/subcommands.h"
 #include <fmt/format.h>
 #include <unistd.h>
 

@@ -1,7 +1,6 @@
 // daymark gate: commands that check for a permit before work starts.
 #include "common/commands.h"
 #include "gate/ask.h"
-#include "gate/subcommands.h"
 
 namespace daymark::cli {
 

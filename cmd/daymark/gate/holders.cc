@@ -1,6 +1,5 @@
 // daymark gate holders: lists the processes that have a GPU open, and their permits.
 
-#include "gate/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

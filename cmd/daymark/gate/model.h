@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "common/session.h"
-#include "model/trust.h"
+#include "evidence/model_trust.h"
 
 #include "daymark/gate/served_model.h"
 

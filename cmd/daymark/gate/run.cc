@@ -12,7 +12,6 @@
 #include "gate/mapped.h"
 #include "gate/model.h"
 #include "gate/run_gpus.h"
-#include "gate/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

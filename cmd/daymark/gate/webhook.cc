@@ -6,7 +6,6 @@
 #include <thread>
 
 #include "common/home.h"
-#include "gate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"

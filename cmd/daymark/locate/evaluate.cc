@@ -2,7 +2,6 @@
 #include "daymark/locate/evaluate.h"
 
 #include "common/data_files.h"
-#include "locate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"

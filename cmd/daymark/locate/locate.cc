@@ -2,7 +2,6 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "locate/options.h"
-#include "locate/subcommands.h"
 
 namespace daymark::cli {
 

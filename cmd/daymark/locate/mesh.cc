@@ -1,5 +1,4 @@
 // daymark locate mesh: checks the beacons' declared locations against their mutual round trips.
-#include "locate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

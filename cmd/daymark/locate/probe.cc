@@ -3,7 +3,6 @@
 
 #include "common/arguments.h"
 #include "common/stop_flag.h"
-#include "locate/subcommands.h"
 #include <fmt/ranges.h>
 
 #include "daymark/base/file.h"

@@ -2,7 +2,6 @@
 #include "daymark/locate/reach.h"
 
 #include "common/data_files.h"
-#include "locate/subcommands.h"
 
 #include "daymark/workbook/table_file.h"
 

@@ -4,7 +4,6 @@
 #include "common/arguments.h"
 #include "common/home.h"
 #include "common/stop_flag.h"
-#include "locate/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/transport.h"

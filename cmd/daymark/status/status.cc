@@ -3,16 +3,15 @@
 #include <algorithm>
 #include <map>
 
-#include "chip/table.h"
 #include "common/authority_access.h"
 #include "common/chip_peak.h"
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "gpu/table.h"
 #include "status/gpu_view.h"
 #include "status/phrases.h"
 #include "status/problems.h"
-#include "status/subcommands.h"
 #include "status/text.h"
 #include <fmt/format.h>
 

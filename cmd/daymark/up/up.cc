@@ -3,6 +3,7 @@
 #include <sstream>
 #include <thread>
 
+#include "allocation/watch.h"
 #include "common/arguments.h"
 #include "common/chip_peak.h"
 #include "common/commands.h"
@@ -10,12 +11,10 @@
 #include "common/localised.h"
 #include "common/stop_flag.h"
 #include "console/console.h"
-#include "pod/watch.h"
+#include "fleet/handover.h"
 #include "up/gpus.h"
-#include "up/handover.h"
 #include "up/phrases.h"
 #include "up/report.h"
-#include "up/subcommands.h"
 #include <unistd.h>
 
 #include "daymark/base/errors.h"

@@ -2,7 +2,6 @@
 #include "daymark/usage/workload/classify.h"
 
 #include "common/data_files.h"
-#include "usage/subcommands.h"
 #include "usage/telemetry_options.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -4,7 +4,6 @@
 #include "common/home.h"
 #include "common/signers.h"
 #include "usage/phrases.h"
-#include "usage/subcommands.h"
 
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/base/errors.h"

@@ -8,7 +8,6 @@
 #include "usage/phrases.h"
 #include "usage/records.h"
 #include "usage/report.h"
-#include "usage/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -1,6 +1,5 @@
 // daymark usage open: shows chosen usage records with their proof.
 #include "usage/records.h"
-#include "usage/subcommands.h"
 #include <fmt/format.h>
 
 #include "daymark/usage/accounting_errors.h"

@@ -6,7 +6,6 @@
 #include "common/home.h"
 #include "common/time_zone_option.h"
 #include "usage/records.h"
-#include "usage/subcommands.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -6,7 +6,6 @@
 #include "common/home.h"
 #include "usage/period_options.h"
 #include "usage/phrases.h"
-#include "usage/subcommands.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

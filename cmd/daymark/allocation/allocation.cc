@@ -1,0 +1,211 @@
+// daymark pod: manages allocations, which count each job's GPUs against the cluster limit.
+#include <algorithm>
+#include <array>
+
+#include "common/arguments.h"
+#include "common/commands.h"
+#include "common/home.h"
+#include <fmt/format.h>
+
+#include "daymark/base/text_table.h"
+#include "daymark/cluster/errors.h"
+#include "daymark/gate/cluster/local_host.h"
+#include "daymark/gate/cluster/quota_settings.h"
+#include "daymark/gate/levels.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct AllocationOptions {
+  cluster::AllocationRequest request;
+  std::optional<std::uint32_t> here;
+  std::string life = "24h";
+};
+
+nlohmann::ordered_json allocation_json(const std::string& job,
+                                       const cluster::Allocation& allocation) {
+  return {{"verdict", "open"},
+          {"job", job},
+          {"pod", to_hex(allocation.job.view())},
+          {"chips", allocation.chips},
+          {"together", allocation.sum},
+          {"until", to_rfc3339(allocation.until)},
+          {"level", "L1"}};
+}
+
+Outcome<Exit> print_allocation_refusal(const Failure& why, const Session& session) {
+  if (!cluster::is_allocation_refusal(why.error.code)) return std::unexpected(why);
+  session.print({{"verdict", "refused"},
+                 {"reason", error_json(why.error.code, session.language())},
+                 {"detail", why.detail},
+                 {"level", "L1"}},
+                fmt::format("refused: {} {}", describe(why, session.language()),
+                            gate::level_note(gate::GateKind::pod)));
+  return Exit::negative;
+}
+
+Outcome<void> check_job(const std::string& job) {
+  if (cluster::is_job_name(job)) return {};
+  return refuse(errc::usage_wrong, "--job",
+                "A job name must be 1 to 200 bytes long and contain no control characters, for "
+                "example slurm:12.");
+}
+
+Exit print_without_allocation(const cluster::AllocationRequest& request, const Session& session) {
+  session.print(
+      {{"verdict", "permitted"}, {"job", request.job}, {"chips", request.chips}, {"level", "L1"}},
+      fmt::format(
+          "{} may start without an allocation, because the cluster quota service is not "
+          "responding. For the length of the notice period, this host checks only its own GPUs.",
+          request.job));
+  return Exit::success;
+}
+
+Outcome<Exit> open_allocation(AllocationOptions options, const Session& session) {
+  DAYMARK_CHECK(check_job(options.request.job));
+  DAYMARK_TRY(options.request.life, duration_argument("--for", options.life));
+  const auto result =
+      cluster::request_allocation(home_folder(), options.request, options.here, session.clock());
+  if (!result) return print_allocation_refusal(result.error(), session);
+  const std::optional<cluster::SignedAllocation>& opened = *result;
+  if (!opened) return print_without_allocation(options.request, session);
+  const cluster::Allocation& allocation = opened->place;
+  auto json = allocation_json(options.request.job, allocation);
+  json["signed_by"] = opened->signers;
+  session.print(json, fmt::format("{} has an allocation of {} GPUs until {}; {} GPUs are now in "
+                                  "use in total, and {} on this machine signed for the allocation",
+                                  options.request.job, allocation.chips,
+                                  to_rfc3339(allocation.until), allocation.sum, opened->signers));
+  return Exit::success;
+}
+
+Outcome<Exit> renew_allocation(const std::string& job, const std::string& life,
+                               const Session& session) {
+  DAYMARK_TRY(const Millis span, duration_argument("--for", life));
+  DAYMARK_TRY(const cluster::QuotaClient service,
+              cluster::configured_or_local_client(home_folder()));
+  DAYMARK_TRY(const cluster::Allocation allocation, service.renew(job, span));
+  session.print(allocation_json(job, allocation),
+                fmt::format("{} keeps its allocation until {}", job, to_rfc3339(allocation.until)));
+  return Exit::success;
+}
+
+Outcome<Exit> close_allocation(const std::string& job, const Session& session) {
+  DAYMARK_TRY(const cluster::QuotaClient service,
+              cluster::configured_or_local_client(home_folder()));
+  const Outcome<void> closed = service.close(job);
+  // Every host of a job may close it, even after another host with the same credential has.
+  const bool is_closed = closed || closed.error().error.code == errc::pod_unknown;
+  if (!is_closed) return std::unexpected(closed.error());
+  session.print({{"verdict", "closed"}, {"job", job}},
+                job + " no longer has an allocation on this host");
+  return Exit::success;
+}
+
+nlohmann::ordered_json summary_json(const cluster::AllocationSummary& allocation) {
+  return {{"job", allocation.job},
+          {"pod", to_hex(allocation.id.view())},
+          {"chips", allocation.chips},
+          {"signed_by", allocation.signers},
+          {"opened", to_rfc3339(allocation.opened)},
+          {"until", to_rfc3339(allocation.until)},
+          {"opened_by", allocation.counted ? "its ranks" : "request"}};
+}
+
+Outcome<Exit> list_allocations(const std::string& only, const Session& session) {
+  DAYMARK_TRY(const cluster::QuotaClient service,
+              cluster::configured_or_local_client(home_folder()));
+  DAYMARK_TRY(std::vector<cluster::AllocationSummary> list, service.list());
+  if (!only.empty()) {
+    std::erase_if(
+        list, [&](const cluster::AllocationSummary& allocation) { return allocation.job != only; });
+    if (list.empty()) return refuse(errc::pod_unknown, only);
+  }
+  nlohmann::ordered_json items = nlohmann::ordered_json::array();
+  TextTable table({{Align::right, 8}, {}, {}});
+  std::uint64_t sum = 0;
+  for (const cluster::AllocationSummary& allocation : list) {
+    items.push_back(summary_json(allocation));
+    sum += allocation.chips;
+    table.add_row({std::to_string(allocation.chips), allocation.job,
+                   "until " + to_rfc3339(allocation.until) +
+                       (allocation.counted ? ", counted from its ranks" : "")});
+  }
+  if (!only.empty()) {
+    session.print(items.front(), table.str());
+    return Exit::success;
+  }
+  table.add_row({std::to_string(sum), "GPUs in use"});
+  session.print({{"chips", sum}, {"pods", std::move(items)}}, table.str());
+  return Exit::success;
+}
+
+void add_open(CLI::App& family, Session& session) {
+  auto options = std::make_shared<AllocationOptions>();
+  CLI::App* command = family.add_subcommand(
+      "open", "Request an allocation of GPUs for a job, counted together with all other jobs");
+  command
+      ->add_option("--job", options->request.job,
+                   "The scheduler's name for the job, for example slurm:12")
+      ->required();
+  command
+      ->add_option("--chips", options->request.chips,
+                   "Number of GPUs that the job uses across all hosts")
+      ->required()
+      ->check(CLI::Range(1U, cluster::chips_max));
+  command->add_option("--here", options->here,
+                      "Number of the job's GPUs on this machine, which sign the request (default: "
+                      "all of them, up to --chips)");
+  command->add_option("--for", options->life, "How long the allocation lasts unless it is renewed")
+      ->capture_default_str();
+  command->footer(
+      "Example: daymark pod open --job slurm:12 --chips 16 --here 8\nEvery host of a job can run "
+      "the same command, and they share one allocation.\n"
+      "Exits with status 0 if the job may start, or 1 if it was refused.");
+  session.on_run(*command, [options, &session] { return open_allocation(*options, session); });
+}
+
+void add_renew_and_close(CLI::App& family, Session& session) {
+  auto job = std::make_shared<std::string>();
+  auto life = std::make_shared<std::string>("24h");
+  CLI::App* renew = family.add_subcommand("renew", "Extend a job's allocation");
+  renew->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
+  renew->add_option("--for", *life, "New duration of the allocation, counted from now")
+      ->capture_default_str();
+  renew->footer("Example: daymark pod renew --job slurm:12 --for 2d");
+  session.on_run(*renew, [job, life, &session] { return renew_allocation(*job, *life, session); });
+  CLI::App* close =
+      family.add_subcommand("close", "Release a job's allocation, or this host's share of it");
+  close->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
+  close->footer("Example: daymark pod close --job slurm:12");
+  session.on_run(*close, [job, &session] { return close_allocation(*job, session); });
+}
+
+void add_lists(CLI::App& family, Session& session) {
+  CLI::App* list =
+      family.add_subcommand("list", "List the allocations and the total number of GPUs in use");
+  list->footer("Example: daymark pod list");
+  session.on_run(*list, [&session] { return list_allocations("", session); });
+  auto job = std::make_shared<std::string>();
+  CLI::App* show = family.add_subcommand("show", "Show one job's allocation");
+  show->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
+  show->footer("Example: daymark pod show --job slurm:12");
+  session.on_run(*show, [job, &session] { return list_allocations(*job, session); });
+}
+
+}  // namespace
+
+void add_pod(CLI::App& app, Session& session) {
+  CLI::App* family = app.add_subcommand(
+      "pod", "Manage GPU allocations, which enforce the cluster limit across all jobs");
+  family->require_subcommand(1);
+  add_open(*family, session);
+  add_renew_and_close(*family, session);
+  add_lists(*family, session);
+  add_pod_serve(*family, session);
+  add_pod_ranks(*family, session);
+  add_pod_log(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,103 @@
+// daymark up address: changes the address of the fleet's authority.
+// daymark up rotate-tls: replaces its TLS key.
+#include "daymark/node/installation/address.h"
+
+#include <thread>
+
+#include "common/home.h"
+#include "common/localised.h"
+#include "up/phrases.h"
+
+#include "daymark/base/errors.h"
+#include "daymark/node/installation/certificate.h"
+
+namespace daymark::cli {
+
+namespace {
+
+Outcome<bool> apply_and_wait(const installation::Directory& directory) {
+  return installation::apply_address(directory, [](Millis span) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
+  });
+}
+
+Outcome<Exit> rotate_tls(const std::string& asked, const Session& session) {
+  const installation::Directory directory(home_folder(asked));
+  DAYMARK_TRY(const installation::Settings settings,
+              installation::rotate_tls_key(directory, session.clock()->now(), session.language()));
+  DAYMARK_TRY(const bool running, apply_and_wait(directory));
+  session.print({{"tls_pin", settings.tls_pin}, {"running", running}},
+                up_phrase::key_rotated.format(session.language(), settings.tls_pin));
+  return Exit::success;
+}
+
+Outcome<Exit> set_authority_address(const std::string& asked, installation::AddressRequest request,
+                                    const Session& session) {
+  const Language language = session.language();
+  if (request.address.empty() && request.advertise.empty() && request.tls_ca.empty())
+    return refuse(errc::usage_wrong, {}, "Specify an address, --advertise or --tls-ca.");
+  request.language = language;
+  const installation::Directory directory(home_folder(asked));
+  DAYMARK_TRY(const installation::AddressChange change,
+              installation::change_address(directory, request));
+  DAYMARK_TRY(const bool running, apply_and_wait(directory));
+  std::string command = "daymark up address " + change.url;
+  if (!change.tls_pin.empty()) command += " --tls-pin " + change.tls_pin;
+  if (change.verification == installation::Verification::system) command += " --tls-ca system";
+  if (change.verification == installation::Verification::ca_file) command += " --tls-ca CA";
+  std::string text = up_phrase::address_set.format(language, change.url);
+  if (change.unconfirmed) {
+    text +=
+        up_phrase::address_unconfirmed.format(language, describe(*change.unconfirmed, language));
+  }
+  if (change.is_authority) {
+    if (!running) text += up_phrase::address_needs_start.format(language);
+    text += up_phrase::address_for_others.format(language, command);
+  }
+  session.print({{"authority", change.url},
+                 {"tls_pin", change.tls_pin},
+                 {"command", command},
+                 {"changed", change.changed},
+                 {"running", running}},
+                text);
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_up_address(CLI::App& up, Session& session) {
+  auto directory = std::make_shared<std::string>();
+  auto request = std::make_shared<installation::AddressRequest>();
+  CLI::App* command = up.add_subcommand(
+      "address", "Change the authority's address, first on its machine and then on each other one");
+  command->add_option("address", request->address,
+                      "On the authority's machine, HOST:PORT to listen on; the next four ports are "
+                      "also used. On any other machine, the authority's new URL");
+  command->add_option(
+      "--advertise", request->advertise,
+      "On the authority's machine, HOST, HOST:PORT or URL at which the others reach it, or off");
+  command->add_option("--tls-pin", request->tls_pin,
+                      "On other machines, the authority's TLS pin, or several separated by commas "
+                      "(default: keep the present trust)");
+  command->add_option(
+      "--tls-ca", request->tls_ca,
+      "File of CA certificates, or system, to verify the authority with in place of its pin. On "
+      "the authority's machine, this goes into new join tokens, and off returns to the pin");
+  command->add_option("--dir", *directory, home_help);
+  command->footer("Example: daymark up address 192.0.2.7:7100");
+  session.on_run(*command, [directory, request, &session] {
+    return localised_outcome(session.language(),
+                             set_authority_address(*directory, *request, session));
+  });
+
+  CLI::App* rotate = up.add_subcommand(
+      "rotate-tls",
+      "Replace the authority's TLS key. Hosts, mirrors and parties follow by themselves");
+  rotate->add_option("--dir", *directory, home_help);
+  rotate->footer("Example: daymark up rotate-tls");
+  session.on_run(*rotate, [directory, &session] {
+    return localised_outcome(session.language(), rotate_tls(*directory, session));
+  });
+}
+
+}  // namespace daymark::cli

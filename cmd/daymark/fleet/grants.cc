@@ -1,0 +1,140 @@
+// daymark authority grant|revoke|grants: manages the credentials for a fleet's server.
+
+#include "common/home.h"
+#include "fleet/store.h"
+#include <fmt/format.h>
+
+#include "daymark/authority/access/grant_store.h"
+#include "daymark/authority/protocol/grant_json_internal.h"
+#include "daymark/base/errors.h"
+#include "daymark/base/hex.h"
+#include "daymark/crypto/random.h"
+
+namespace daymark::cli {
+
+namespace {
+
+/// Where the credentials are stored.
+struct StoreOptions {
+  std::string folder;
+  std::string store;
+};
+
+Outcome<authority::GrantStore> open_grants(const StoreOptions& place) {
+  DAYMARK_TRY(const std::string store, store_to_use(place.folder, place.store));
+  return authority::open_grant_store(place.folder, store);
+}
+
+struct GrantOptions {
+  StoreOptions place;
+  std::string role;
+  std::string chip;
+  std::string out;
+};
+
+Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
+  authority::GrantScope out;
+  const auto role = authority::role_named(options.role);
+  if (!role) {
+    return refuse(
+        errc::usage_wrong, "--role",
+        "Expected admin, operator, signer, agent, auditor or monitor, not " + options.role);
+  }
+  out.role = *role;
+  const bool agent = out.role == authority::Role::agent;
+  if (agent == options.chip.empty()) {
+    return refuse(errc::usage_wrong, "--chip",
+                  "The agent role needs --chip with a chip ID, 'own' or 'any'. Other roles don't "
+                  "accept this option.");
+  }
+  if (!agent || options.chip == "any") return out;
+  if (options.chip == "own") return authority::GrantScope::of_host(authority::Purpose::host);
+  DAYMARK_TRY(out.chip, resolve_chip(options.chip));
+  return out;
+}
+
+Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
+  DAYMARK_TRY(const authority::GrantScope scope, scope_of(options));
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(options.place));
+  crypto::SystemRandom random;
+  DAYMARK_TRY(const authority::Grant granted,
+              authority::issue_credential(*store.grants, scope, options.out, session.clock()->now(),
+                                          random));
+  if (store.is_unused) {
+    session.log("no authority has served from " + options.place.folder +
+                " yet; the credential will be valid for the authority that is started there");
+  }
+  nlohmann::ordered_json out = authority::listed_grant(granted);
+  out["file"] = options.out;
+  session.print(
+      out, fmt::format("{}: credential {} for role {}", options.out, granted.id(), options.role));
+  return Exit::success;
+}
+
+Outcome<Exit> revoke(const StoreOptions& place, const std::string& id, const Session& session) {
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(place));
+  DAYMARK_CHECK(store.grants->remove(id));
+  std::string text = fmt::format("credential {} is revoked", id);
+  DAYMARK_TRY(const auto left, store.grants->current());
+  for (const authority::Grant& other : left->list()) {
+    if (other.granted_by != id) continue;
+    text += fmt::format("\nIt was used to grant {} ({}), which stays valid.", other.id(),
+                        authority::name_of(other.scope.role));
+  }
+  session.print({{"id", id}, {"revoked", true}}, text);
+  return Exit::success;
+}
+
+Outcome<Exit> list_grants(const StoreOptions& place, const Session& session) {
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(place));
+  DAYMARK_TRY(const auto grants, store.grants->current());
+  nlohmann::ordered_json items = nlohmann::ordered_json::array();
+  std::string text;
+  for (const authority::Grant& granted : grants->list()) {
+    text +=
+        fmt::format("{} {} {} since {}{}\n", granted.id(), authority::name_of(granted.scope.role),
+                    granted.scope.chip_text(), to_rfc3339(granted.granted),
+                    granted.granted_by.empty() ? "" : ", granted by " + granted.granted_by);
+    items.push_back(authority::listed_grant(granted));
+  }
+  session.print({{"grants", items}}, text.empty() ? "no credentials have been granted yet" : text);
+  return Exit::success;
+}
+
+void add_grant(CLI::App& family, Session& session) {
+  auto options = std::make_shared<GrantOptions>();
+  CLI::App* command = family.add_subcommand("grant", "Create a credential for a role");
+  add_store_options(*command, options->place.folder, options->place.store);
+  command
+      ->add_option("--role", options->role,
+                   "Role to grant: admin, operator, signer, agent, auditor or monitor")
+      ->required();
+  command->add_option("--chip", options->chip,
+                      "GPUs that an agent credential covers: one chip ID, 'own' (the GPUs of the "
+                      "host that uses it) or 'any'");
+  command->add_option("--out", options->out, "File to write the credential to (mode 0600)")
+      ->required();
+  command->footer("Example: daymark authority grant --dir auth --role auditor --out auditor.cred");
+  session.on_run(*command, [options, &session] { return grant(*options, session); });
+}
+
+}  // namespace
+
+void add_grants(CLI::App& family, Session& session) {
+  add_grant(family, session);
+  auto place = std::make_shared<StoreOptions>();
+  auto id = std::make_shared<std::string>();
+  CLI::App* revoke_command = family.add_subcommand("revoke", "Revoke a credential immediately");
+  revoke_command->add_option("id", *id, "Credential ID, as listed by `daymark authority grants`")
+      ->required();
+  add_store_options(*revoke_command, place->folder, place->store);
+  revoke_command->footer("Example: daymark authority revoke 5c1f0a2b3c4d5e6f --dir auth");
+  session.on_run(*revoke_command, [place, id, &session] { return revoke(*place, *id, session); });
+  CLI::App* list_command =
+      family.add_subcommand("grants", "List the credentials that this authority has granted");
+  add_store_options(*list_command, place->folder, place->store);
+  list_command->footer("Example: daymark authority grants --dir auth");
+  session.on_run(*list_command, [place, &session] { return list_grants(*place, session); });
+}
+
+}  // namespace daymark::cli

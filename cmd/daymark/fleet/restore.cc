@@ -1,0 +1,266 @@
+// daymark authority restore|open: restores an authority from a backup and its mirrors.
+#include "daymark/authority/restore/restore.h"
+
+#include <filesystem>
+
+#include "common/home.h"
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/text.h"
+#include "daymark/crypto/errors.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/node/installation/backups.h"
+#include "daymark/node/installation/context.h"
+#include "daymark/node/installation/setup.h"
+
+namespace daymark::cli {
+
+namespace {
+
+constexpr std::size_t entry_file_max = 1UL << 30;
+
+struct RestoreOptions {
+  authority::RestoreRequest request;
+  std::string charter;
+  std::vector<std::string> keys;
+  std::vector<std::string> opened;
+};
+
+struct OpenEntriesOptions {
+  std::string file;
+  std::vector<std::string> keys;
+  std::string out;
+};
+
+Outcome<authority::LogEntries> read_entry_file(const std::string& path) {
+  DAYMARK_TRY(const std::vector<Byte> content, read_file(path, entry_file_max));
+  return about(authority::parse_entry_file(content), path);
+}
+
+Outcome<void> add_opening_keys(const std::vector<std::string>& files,
+                               authority::EntryOpener& opener) {
+  for (const std::string& file : files) {
+    DAYMARK_TRY(const crypto::KeyPair keys, crypto::read_key_pair(file));
+    opener.add_key(keys.open);
+  }
+  return {};
+}
+
+Outcome<void> add_opened_files(const std::vector<std::string>& paths,
+                               authority::EntryOpener& opener) {
+  for (const std::string& path : paths) {
+    DAYMARK_TRY(const authority::LogEntries files, read_entry_file(path));
+    for (const std::vector<Byte>& file : files)
+      DAYMARK_CHECK(about(opener.add_opened(file), path));
+  }
+  return {};
+}
+
+Outcome<Exit> ask_a_party(const std::string& directory, const authority::LogEntries& sealed,
+                          const Session& session) {
+  const std::string file =
+      std::filesystem::path(home_folder(directory) + "/..").lexically_normal() / "restore.sealed";
+  DAYMARK_CHECK(write_file(file, authority::print_entry_file(sealed)));
+  const std::string text = fmt::format(
+      "Nothing was restored yet, because only a party can open {} of the entries that were logged "
+      "after the backup.\nSend {} to a party, who runs:\n"
+      "  daymark authority open restore.sealed --key PARTY.key --out restore.opened\n"
+      "Then repeat this command with `--opened restore.opened`. If a party's key is on this "
+      "machine, pass it with --key instead.",
+      sealed.size(), file);
+  nlohmann::ordered_json error = error_json(errc::seal_not_opened, Language::english);
+  error["text"] = text;
+  session.print({{"error", error}, {"sealed", file}}, text);
+  return Exit::not_done;
+}
+
+/// One sentence for each thing that was not recovered, with what to do about it.
+std::vector<std::string> restore_advice(const authority::RestoreReport& report) {
+  const authority::RecoveredRecords& records = report.records;
+  std::vector<std::string> out{
+      "Credentials are as they were at the backup. List them with `daymark authority grants`, "
+      "revoke again those revoked since, and grant again those granted since.",
+      "Proposals, join requests, undecided denial cases, receipts and verdicts from after the "
+      "backup are lost. Repeat the proposals and the cases. Before edition 3 of the charter, also "
+      "repeat any `daymark chip deny` or `daymark chip restore`."};
+  if (!report.new_chips.empty()) {
+    out.push_back(fmt::format(
+        "GPUs enrolled since the backup: {}. If a host joined since, its GPUs get no licence until "
+        "you run `daymark down` and `daymark up --join TOKEN` on it with a new join token.",
+        report.new_chips.size()));
+  }
+  if (records.lost_batches != 0) {
+    out.push_back(fmt::format(
+        "Licence batches whose licences are lost: {}. GPUs keep the licences that they have, and "
+        "get the next one as usual.",
+        records.lost_batches));
+  }
+  if (!records.unproven.empty()) {
+    out.push_back(fmt::format(
+        "No proof was found for log entries {}. The authority publishes such an order when it "
+        "starts, unless it has expired. Otherwise submit the order, appeal or finding again.",
+        fmt::join(records.unproven, ", ")));
+  }
+  if (!records.proven_later.empty()) {
+    out.push_back(fmt::format(
+        "The first proofs of log entries {} were not found. The authority may show these orders "
+        "as taking effect later than they do on the GPUs.",
+        fmt::join(records.proven_later, ", ")));
+  }
+  if (!report.skipped.empty()) {
+    out.push_back(fmt::format(
+        "These witnesses or mirrors did not respond: {}. Replace them with `daymark admit NEW "
+        "--replace OLD`.",
+        sanitise(fmt::format("{}", fmt::join(report.skipped, ", ")))));
+  }
+  if (report.discarded_uncosigned) {
+    out.emplace_back(
+        "The authority had signed entries while it was behind. No witness cosigned them, and they "
+        "were left out. It publishes those orders again if it still has them and they are valid.");
+  }
+  return out;
+}
+
+void print_restore(const authority::RestoreRequest& request, const authority::RestoreReport& report,
+                   bool is_new_machine, const Session& session) {
+  std::vector<std::string> advice = restore_advice(report);
+  if (is_new_machine) {
+    advice.push_back(fmt::format(
+        "If the lost machine had GPUs, they get new chip IDs. After `daymark up`, run `daymark "
+        "chip reinstall {}` to admit those and release the old ones. If that machine had another "
+        "host "
+        "name, use `daymark admit` and `daymark chip retire` instead.",
+        installation::host_name()));
+  }
+  std::vector<std::string> chips;
+  chips.reserve(report.new_chips.size());
+  for (const ChipId& chip : report.new_chips)
+    chips.push_back(to_hex(chip.view()));
+  std::string text = fmt::format(
+      "{}: restored; the log has {} entries, {} of them from after the backup\n", request.directory,
+      report.log_entries, report.log_entries - report.backup_entries);
+  for (const auto& [kind, count] : report.records.counts)
+    text += fmt::format("  recovered {}: {}\n", kind, count);
+  if (!report.replaced.empty()) {
+    text += fmt::format("The previous directory is kept as {}.\n", report.replaced);
+  }
+  text += fmt::format(
+      "\nNot recovered:\n- {}\n\nStart the authority with `daymark up`, then take "
+      "a new backup.",
+      fmt::join(advice, "\n- "));
+  nlohmann::ordered_json out{{"directory", request.directory},
+                             {"log_entries", report.log_entries},
+                             {"fetched", report.log_entries - report.backup_entries},
+                             {"recovered", report.records.counts},
+                             {"new_chips", chips},
+                             {"lost_batches", report.records.lost_batches},
+                             {"replaced", nullptr},
+                             {"not_recovered", advice}};
+  if (!report.replaced.empty()) out["replaced"] = report.replaced;
+  session.print(out, text);
+}
+
+Outcome<Exit> run_restore(RestoreOptions options, const Session& session) {
+  authority::RestoreRequest& request = options.request;
+  const installation::Directory home(home_folder());
+  const bool is_home = request.directory.empty();
+  if (is_home) request.directory = home.part(installation::key::authority);
+  if (request.backup.empty()) request.backup = request.directory;
+  const installation::Directory saved = installation::saved_installation(request.backup);
+  std::error_code none;
+  const bool is_new_machine = !std::filesystem::exists(home.law(), none);
+  const installation::Directory& source = is_new_machine ? saved : home;
+  if (options.charter.empty() && !std::filesystem::exists(source.charter(), none)) {
+    return refuse(errc::usage_wrong, home.root(),
+                  "There is no installation here, and the backup has no keys. Restore a backup "
+                  "that was made with --with-keys, or pass --dir and --charter.");
+  }
+  DAYMARK_TRY(request.charter,
+              read_file(options.charter.empty() ? source.charter() : options.charter,
+                        order::charter_size_max));
+  request.local = installation::local_cosigners(source, home);
+  DAYMARK_CHECK(installation::add_party_keys(home, request.opener));
+  DAYMARK_CHECK(installation::add_party_keys(saved, request.opener));
+  DAYMARK_CHECK(add_opening_keys(options.keys, request.opener));
+  DAYMARK_CHECK(add_opened_files(options.opened, request.opener));
+  DAYMARK_TRY(const authority::RestoreReport report,
+              authority::restore_authority(request, *session.clock()));
+  if (!report.records.sealed.empty()) {
+    return ask_a_party(request.directory, report.records.sealed, session);
+  }
+  const bool copies_keys = is_home && is_new_machine && std::filesystem::exists(saved.law(), none);
+  if (copies_keys) DAYMARK_CHECK(installation::copy_keys_and_settings(saved, home));
+  print_restore(request, report, copies_keys, session);
+  return Exit::success;
+}
+
+Outcome<Exit> run_open_entries(const OpenEntriesOptions& options, const Session& session) {
+  authority::EntryOpener opener;
+  DAYMARK_CHECK(add_opening_keys(options.keys, opener));
+  DAYMARK_TRY(const authority::LogEntries sealed, read_entry_file(options.file));
+  authority::LogEntries opened;
+  for (const std::vector<Byte>& entry : sealed) {
+    if (auto file = opener.open(entry)) opened.push_back(*std::move(file));
+  }
+  if (opened.empty()) {
+    return refuse(errc::seal_not_opened, options.file,
+                  "use the key that the charter named when the entries were logged");
+  }
+  DAYMARK_CHECK(write_file(options.out, authority::print_entry_file(opened), FileMode::secret));
+  const bool is_all = opened.size() == sealed.size();
+  session.print(
+      {{"out", options.out}, {"opened", opened.size()}, {"entries", sealed.size()}},
+      fmt::format("{}: opened {} of {} entries. Send it to the authority's operator.{}",
+                  options.out, opened.size(), sealed.size(),
+                  is_all ? "" : " The rest need another party's key, or an earlier one."));
+  return exit_of(is_all);
+}
+
+void add_open_entries(CLI::App& family, Session& session) {
+  auto options = std::make_shared<OpenEntriesOptions>();
+  CLI::App* command = family.add_subcommand(
+      "open", "As a party, open the sealed log entries that a restore of the authority needs");
+  command->add_option("file", options->file, "File written by `daymark authority restore`")
+      ->required();
+  command->add_option("--key", options->keys, "The party's secret key file (repeatable)")
+      ->allow_extra_args(false)
+      ->required();
+  command->add_option("--out", options->out, "File to write")->required();
+  command->footer(
+      "Example: daymark authority open restore.sealed --key owner.key --out restore.opened");
+  session.on_run(*command, [options, &session] { return run_open_entries(*options, session); });
+}
+
+}  // namespace
+
+void add_restore(CLI::App& family, Session& session) {
+  auto options = std::make_shared<RestoreOptions>();
+  CLI::App* command = family.add_subcommand(
+      "restore", "Restore a stopped authority from a backup, and catch up from the mirrors");
+  command->add_option("backup", options->request.backup,
+                      "Backup directory (default: catch up the authority's directory as it is)");
+  command->add_option("--dir", options->request.directory,
+                      "The authority's directory (default: the installation's)");
+  command->add_option("--charter", options->charter,
+                      "The fleet's first charter (default: the installation's)");
+  const auto add_list = [command](const char* name, std::vector<std::string>& to,
+                                  const char* help) {
+    command->add_option(name, to, help)->allow_extra_args(false);
+  };
+  add_list("--key", options->keys,
+           "A party's secret key file, to open the orders logged after the backup (repeatable)");
+  add_list("--opened", options->opened, "File written by `daymark authority open` (repeatable)");
+  add_list("--mirror", options->request.mirrors,
+           "URL or directory of another mirror or witness to fetch from (repeatable)");
+  command->add_flag("--skip-unreachable", options->request.skip_unreachable,
+                    "Continue without witnesses and mirrors that are lost for good");
+  command->footer("Example: daymark authority restore /mnt/backups/monday");
+  session.on_run(*command, [options, &session] { return run_restore(*options, session); });
+  add_open_entries(family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,26 @@
+// What `daymark seal` and `daymark unseal` have in common.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "common/data_files.h"
+#include "verify/evidence_governor.h"
+
+#include "daymark/sealing/policy_file.h"
+
+namespace daymark::cli {
+
+/// Resolves a policy's zone with the built-in country borders.
+[[nodiscard]] inline sealing::ZoneOf builtin_zones() {
+  return sealing::zones_from(data_path("borders/countries.txt"));
+}
+
+/// Parses --challenge, which may be empty. Errors: errc::usage_wrong.
+[[nodiscard]] inline Outcome<std::vector<Byte>> challenge_option(const std::string& text) {
+  if (text.empty()) return std::vector<Byte>();
+  DAYMARK_TRY(const evidence::Challenge challenge, challenge_argument("--challenge", text));
+  return challenge.bytes();
+}
+
+}  // namespace daymark::cli

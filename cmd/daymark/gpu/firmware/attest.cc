@@ -1,0 +1,89 @@
+// daymark firmware attest: signs a statement that this party built an image from source.
+#include "common/signers.h"
+#include <fmt/format.h>
+
+#include "daymark/agent/image_build.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/order/content_writer.h"
+
+namespace daymark::cli {
+
+namespace {
+
+constexpr std::size_t attested_size_max = std::size_t{1} << 20U;
+
+struct BuiltImage {
+  std::string image;
+  agent::ImageSource source;
+  bool built = false;
+  std::uint64_t version = 0;
+  std::string commit;
+  std::string key;
+  std::string out;
+};
+
+/// Each party must build the image itself. Otherwise two attestations prove no more than one.
+Outcome<bool> is_reproduced(const BuiltImage& options, const std::vector<Byte>& image,
+                            const Session& session) {
+  if (options.built) return true;
+  session.log("firmware: building from a copy of the source code; this takes about a minute");
+  DAYMARK_TRY(const std::vector<Byte> built, agent::build_image(options.source));
+  return built == image;
+}
+
+Outcome<Exit> attest_image(const BuiltImage& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> image, read_file(options.image, attested_size_max));
+  DAYMARK_TRY(const bool reproduced, is_reproduced(options, image, session));
+  order::FirmwareContent firmware;
+  firmware.image = crypto::sha256(image);
+  firmware.version = options.version;
+  firmware.commit = options.commit;
+  const std::string digest = to_hex(firmware.image);
+  if (!reproduced) {
+    session.print({{"reproduced", false}, {"digest", digest}},
+                  "The image does NOT match the build from this source, so nothing was signed.");
+    return Exit::negative;
+  }
+  Signers signers;
+  DAYMARK_TRY(const auto key, signers.open(options.key));
+  DAYMARK_TRY(const std::vector<Byte> attestation, order::make_build_attestation(firmware, *key));
+  DAYMARK_CHECK(write_file(options.out, attestation));
+  session.print({{"reproduced", true}, {"digest", digest}, {"attestation", options.out}},
+                fmt::format("{}: digest {}, version {}", options.out, digest, options.version));
+  return Exit::success;
+}
+
+}  // namespace
+
+void add_firmware_attest(CLI::App& family, Session& session) {
+  auto options = std::make_shared<BuiltImage>();
+  CLI::App* command = family.add_subcommand(
+      "attest", "Rebuild an image and sign a statement that it matches the source");
+  command->add_option("image", options->image, "Firmware image file")->required();
+  command
+      ->add_option("--source", options->source.directory,
+                   "Directory that contains Daymark's source code")
+      ->capture_default_str();
+  command->add_option("--arch", options->source.machine, "Processor architecture of the chip")
+      ->check(CLI::IsMember({"rv64", "rv32"}))
+      ->capture_default_str();
+  command->add_flag(
+      "--built", options->built,
+      "Skip the rebuild, because you built this image yourself with `daymark firmware build`");
+  command
+      ->add_option("--version", options->version,
+                   "Version number of the image, which must match the firmware order")
+      ->required();
+  command->add_option("--commit", options->commit, "Source commit that the image was built from")
+      ->required();
+  command->add_option("--key", options->key, std::string("A party's signing key: ") + signer_help)
+      ->required();
+  command->add_option("--out", options->out, "Attestation file to write")->required();
+  command->footer(
+      "Example: daymark firmware attest governor.bin --source . --version 12 --commit 4f1c… "
+      "--key maker.key --out maker.attestation");
+  session.on_run(*command, [options, &session] { return attest_image(*options, session); });
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,183 @@
+// daymark chip enroll|emergency|list, and the parent of the other commands for the fleet's GPUs.
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "common/commands.h"
+#include "common/governor_access.h"
+#include "common/signers.h"
+#include "gpu/attest.h"
+#include "gpu/table.h"
+#include <fmt/format.h>
+
+#include "daymark/agent/enrolment.h"
+#include "daymark/agent/transport.h"
+#include "daymark/base/file.h"
+#include "daymark/base/json.h"
+#include "daymark/crypto/random.h"
+#include "daymark/order/content_writer.h"
+#include "daymark/order/draft.h"
+#include "daymark/tpm/exchange.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct EnrollOptions {
+  std::string socket;
+  AuthorityAccess authority;
+  std::string maker_key;
+  std::string owner_key;
+  std::vector<std::string> signers;
+  std::string model = "simulated accelerator";
+  std::string serial = "1";
+  std::string tpm_document;
+};
+
+/// Writes the maker's record of the host's TPM. This comes first, so that nothing is enrolled if
+/// the TPM can't be verified.
+Outcome<void> keep_tpm_document(const EnrollOptions& options, const Session& session) {
+  if (options.tpm_document.empty()) return {};
+  Signers signers;
+  crypto::SystemRandom random;
+  DAYMARK_TRY(const auto maker, signers.open(options.maker_key));
+  const governor::Transport transport = agent::socket_transport(options.socket);
+  DAYMARK_TRY(const governor::Identity identity, governor::Client(transport).identify());
+  DAYMARK_TRY(const std::vector<Byte> document,
+              tpm::enrol_tpm(transport, {identity.chip, session.clock()->now()}, *maker, random));
+  return write_file(options.tpm_document, document);
+}
+
+Outcome<Exit> enroll(const EnrollOptions& options, const Session& session) {
+  DAYMARK_CHECK(keep_tpm_document(options, session));
+  DAYMARK_TRY(const authority::AuthorityClient authority, client_of(options.authority));
+  Signers signers;
+  DAYMARK_TRY(const auto maker, signers.open(options.maker_key));
+  DAYMARK_TRY(const auto owner, signers.open(options.owner_key));
+  DAYMARK_TRY(const auto parties, signers.open_all(options.signers));
+  agent::EnrolmentSigners who{maker.get(), owner.get(), {}};
+  for (const auto& party : parties)
+    who.parties.push_back(party.get());
+  governor::Client chip(agent::socket_transport(options.socket));
+  crypto::SystemRandom random;
+  const std::unique_ptr<Clock> clock = session.clock();
+  DAYMARK_TRY(const crypto::PublicKey key,
+              agent::enrol_chip({&chip, &authority, clock.get(), &random}, who,
+                                {options.model, options.serial}));
+  const std::string id = to_hex(crypto::chip_id(key).view());
+  session.print({{"chip", id}, {"key", to_hex(key.bytes)}, {"enrolled", true}},
+                fmt::format("GPU {} is enrolled under the charter", id));
+  return Exit::success;
+}
+
+struct EmergencyOptions {
+  GovernorAccess governor;
+  std::string key;
+  std::string lasting;
+  std::string text;
+};
+
+/// Under a second-edition charter a grant names the emergency time granted so far, so that replays
+/// are detected without a clock.
+Outcome<std::optional<Millis>> granted_before(governor::Client& chip,
+                                              const order::Charter& charter) {
+  if (charter.edition == order::Edition::first) return std::optional<Millis>{};
+  crypto::SystemRandom random;
+  const Digest nonce = random.draw<sizeof(Digest)>();
+  DAYMARK_TRY(const auto attested, chip.attest(nonce));
+  return std::optional(attested.content.emergency_total);
+}
+
+Outcome<Exit> emergency(const EmergencyOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::string socket, socket_of(options.governor));
+  governor::Client chip(agent::socket_transport(socket));
+  DAYMARK_TRY(const governor::Identity identity, chip.identify());
+  DAYMARK_TRY(const std::vector<Byte> encoded, chip.charter());
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  Signers signers;
+  DAYMARK_TRY(const auto key, signers.open(options.key));
+  order::EmergencySource source{
+      charter.fleet, crypto::chip_id(identity.chip), session.clock()->now(), {}, options.text};
+  DAYMARK_TRY(source.span, duration_argument("--for", options.lasting));
+  DAYMARK_TRY(source.before, granted_before(chip, charter));
+  DAYMARK_TRY(const std::vector<Byte> grant, order::make_emergency(source, *key));
+  DAYMARK_TRY(const Millis grace, chip.emergency(grant));
+  session.print({{"chip", to_hex(source.chip.view())}, {"grace_s", grace.value / 1000}},
+                fmt::format("GPU {} may run for {} s more without a licence",
+                            to_hex(source.chip.view()), grace.value / 1000));
+  return Exit::success;
+}
+
+struct ChipListOptions {
+  AuthorityAccess authority;
+  std::string host;
+};
+
+Outcome<Exit> list_chips(const ChipListOptions& options, const Session& session) {
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  return print_chips(client, session, options.host);
+}
+
+void add_chip_list(CLI::App& family, Session& session) {
+  auto options = std::make_shared<ChipListOptions>();
+  CLI::App* command = family.add_subcommand("list", "List the fleet's GPUs");
+  command->add_option("--host", options->host, "List only the GPUs of this host");
+  add_authority_options(*command, options->authority);
+  command->footer("Example: daymark chip list --host node7");
+  session.on_run(*command, [options, &session] { return list_chips(*options, session); });
+}
+
+}  // namespace
+
+void add_chip(CLI::App& app, Session& session) {
+  CLI::App* family =
+      app.add_subcommand("chip", "List, inspect, replace and retire the fleet's GPUs");
+  family->require_subcommand(1);
+  auto options = std::make_shared<EnrollOptions>();
+  CLI::App* command = family->add_subcommand("enroll", "Enrol a GPU under the fleet's charter");
+  command->add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_authority_options(*command, options->authority);
+  command
+      ->add_option(
+          "--maker-key", options->maker_key,
+          std::string("The maker's key, which vouches for the GPU and its owner: ") + signer_help)
+      ->required();
+  command
+      ->add_option("--owner-key", options->owner_key,
+                   std::string("The owner's key, which consents to the charter: ") + signer_help)
+      ->required();
+  command
+      ->add_option(
+          "--key", options->signers,
+          std::string("Key of a party that signs the enrolment (repeatable): ") + signer_help)
+      ->required();
+  command->add_option("--model", options->model, "GPU model to record in the maker's voucher")
+      ->capture_default_str();
+  command->add_option("--serial", options->serial, "Serial number to record in the maker's voucher")
+      ->capture_default_str();
+  command->add_option("--tpm-document", options->tpm_document,
+                      "Verify the host's TPM by credential activation, and write the maker's "
+                      "signed record of it to this file");
+  command->footer("Example: daymark chip enroll --governor g.sock --authority URL …");
+  session.on_run(*command, [options, &session] { return enroll(*options, session); });
+
+  auto granted = std::make_shared<EmergencyOptions>();
+  CLI::App* more = family->add_subcommand(
+      "emergency", "Grant a GPU emergency running time as its owner, up to the charter's limit");
+  add_governor_options(*more, granted->governor);
+  more->add_option("--key", granted->key, std::string("The owner's signing key: ") + signer_help)
+      ->required();
+  more->add_option("--for", granted->lasting, "Running time to grant, for example 2h")->required();
+  more->add_option("--text", granted->text, "Reason, which is recorded with the grant")->required();
+  more->footer(
+      "Example: daymark chip emergency --governor g.sock --key owner.key --for 2h "
+      "--text 'the log is down'");
+  session.on_run(*more, [granted, &session] { return emergency(*granted, session); });
+
+  add_chip_list(*family, session);
+  add_chip_show(*family, session);
+  add_chip_retire(*family, session);
+  add_chip_deny(*family, session);
+  add_chip_take_in(*family, session);
+  add_chip_attest(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,266 @@
+// daymark authority serve|pin|move: runs a fleet's server and manages its store.
+#include <charconv>
+
+#include "common/arguments.h"
+#include "common/authority_access.h"
+#include "common/commands.h"
+#include "common/data_files.h"
+#include "console/console.h"
+#include "fleet/store.h"
+#include <fmt/format.h>
+
+#include "daymark/authority/server.h"
+#include "daymark/authority/storage/move.h"
+#include "daymark/base/file.h"
+#include "daymark/catalog/device_models.h"
+#include "daymark/crypto/random.h"
+#include "daymark/net/tls.h"
+#include "daymark/net/url.h"
+
+namespace daymark::cli {
+
+namespace {
+
+Outcome<void> check_advertised(const authority::ServerOptions& options) {
+  if (options.advertise.empty()) {
+    const bool is_everywhere = options.address == "0.0.0.0" || options.address == "::";
+    if (options.store.empty() || !is_everywhere) return {};
+    return refuse(errc::usage_wrong, "--advertise",
+                  "Specify the URL at which other replicas can reach this one, as http://HOST:PORT "
+                  "or https://HOST:PORT.");
+  }
+  const Result<net::Url> url = net::parse_url(options.advertise);
+  if (url && url->tls != options.tls.empty()) return {};
+  return refuse(errc::usage_wrong, "--advertise",
+                options.tls.empty()
+                    ? "Expected a URL of the form http://HOST:PORT, because TLS is off."
+                    : "Expected a URL of the form https://HOST:PORT, because TLS is on.");
+}
+
+void add_peer_url(const std::string& pair, authority::ServerOptions& options) {
+  const std::size_t equals = pair.find('=');
+  const std::string listed = pair.substr(0, equals);
+  const std::string actual = equals == std::string::npos ? "" : pair.substr(equals + 1);
+  if (!net::parse_url(listed) || !net::parse_url(actual)) {
+    throw CLI::ValidationError("--peer-url", "Expected two URLs, as OLD=NEW.");
+  }
+  options.peer_urls[listed] = actual;
+}
+
+struct Intervals {
+  std::string issue;
+  std::string witness = "0s";
+};
+
+Outcome<void> apply_intervals(const Intervals& given, authority::ServerOptions& options) {
+  options.scales_issue_interval = given.issue.empty();
+  DAYMARK_TRY(options.issue_every,
+              duration_argument("--issue-every", given.issue.empty() ? "1h" : given.issue));
+  const Result<Millis> pause = parse_duration(given.witness);
+  if (!pause || *pause > seconds(5)) {
+    return refuse(errc::usage_wrong, "--witness-interval",
+                  "It must be from 0s to 5s, because each order waits for it.");
+  }
+  options.witness_interval = *pause;
+  return {};
+}
+
+void add_peer_options(CLI::App& command, authority::ServerOptions& options, Intervals& intervals) {
+  command
+      .add_option("--witness-interval", intervals.witness,
+                  "Least time between two requests to the same witness or mirror, up to 5s")
+      ->envname("DAYMARK_WITNESS_INTERVAL")
+      ->capture_default_str();
+  const auto add = [&options](const std::vector<std::string>& pairs) {
+    for (const std::string& pair : pairs)
+      add_peer_url(pair, options);
+  };
+  command.add_option_function<std::vector<std::string>>(
+      "--peer-url", add,
+      "OLD=NEW: reach the witness or mirror that the charter lists at the URL OLD at the URL NEW "
+      "(repeatable)");
+}
+
+void add_tls_identity(CLI::App& command, net::TlsIdentity& tls) {
+  CLI::Option* certificate = command.add_option(
+      "--tls-cert", tls.certificate_file, "Certificate chain (PEM). Clients must then use HTTPS");
+  CLI::Option* key = command.add_option("--tls-key", tls.key_file,
+                                        "Private key for the certificate (PEM, mode 0600)");
+  certificate->needs(key);
+  key->needs(certificate);
+}
+
+/// They are parsed only when the authority starts. The option parser would let a wrong value in the
+/// environment fail every other command.
+struct FleetSizeOptions {
+  std::string connections = "20000";
+  std::string retention;
+};
+
+Outcome<void> apply_fleet_size(const FleetSizeOptions& given, authority::ServerOptions& out) {
+  const char* const end = given.connections.data() + given.connections.size();
+  std::uint32_t connections = 0;
+  if (std::from_chars(given.connections.data(), end, connections).ptr != end || connections < 16) {
+    return refuse(errc::usage_wrong, "--max-connections or DAYMARK_MAX_CONNECTIONS",
+                  "Expected a number of at least 16.");
+  }
+  out.connections_max = connections;
+  if (given.retention.empty()) return {};
+  out.batch_retention = parse_duration(given.retention).value_or(Millis{});
+  if (*out.batch_retention < days(30)) {
+    return refuse(errc::usage_wrong, "--keep-batches or DAYMARK_KEEP_BATCHES",
+                  "Expected a duration of at least 30 days, such as 400d.");
+  }
+  return {};
+}
+
+void add_server_limits(CLI::App& command, authority::ServerOptions& options,
+                       FleetSizeOptions& size) {
+  command.add_option("--rate", options.rate.per_second, "Requests per second per credential")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->capture_default_str();
+  command.add_option("--burst", options.rate.burst, "Burst size per credential")
+      ->check(CLI::Range(1U, 1'000'000U))
+      ->capture_default_str();
+  command
+      .add_option("--max-connections", size.connections,
+                  "Maximum number of open connections, at least 16. Each host keeps one")
+      ->envname("DAYMARK_MAX_CONNECTIONS")
+      ->capture_default_str();
+  command
+      .add_option("--keep-batches", size.retention,
+                  "Age at which licence batches are pruned. Denials, and licences that are still "
+                  "needed, are always kept (default: as at the last start, or 400d)")
+      ->envname("DAYMARK_KEEP_BATCHES");
+}
+
+/// The peaks that hosts meter with. If the catalogue cannot be read, all of them are unknown.
+std::function<double(const std::string&)> catalogue_peaks() {
+  auto loaded = catalog::DeviceModels::load(data_path("catalog"));
+  if (!loaded) return {};
+  return [models = *std::move(loaded)](const std::string& model) {
+    const catalog::DevicePeak peak = model.starts_with("simulated")
+                                         ? models.identify_typed("H100")
+                                         : models.identify_enrolled({model, ""}, {});
+    return peak.source == catalog::PeakSource::catalogue ? peak.tera_ops : 0;
+  };
+}
+
+void add_serve(CLI::App& family, Session& session) {
+  auto options = std::make_shared<authority::ServerOptions>();
+  auto leader = std::make_shared<AuthorityAccess>();
+  auto every = std::make_shared<Intervals>();
+  auto size = std::make_shared<FleetSizeOptions>();
+  CLI::App* command = family.add_subcommand(
+      "serve", "Run the authority, which accepts, publishes and distributes orders");
+  add_store_options(*command, options->folder, options->store);
+  command->add_option("--advertise", options->advertise,
+                      "URL at which the other replicas reach this one");
+  command->add_option("--charter", options->charter_file, "Charter file")->required();
+  command->add_option("--log-key", options->log_key_file, "The log's key (mode 0600)")->required();
+  command->add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
+      ->capture_default_str();
+  command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
+  add_server_limits(*command, *options, *size);
+  add_tls_identity(*command, options->tls);
+  add_peer_options(*command, *options, *every);
+  CLI::Option* issue =
+      command->add_option("--issue", options->issue_file,
+                          "JSON file of licence terms. The authority drafts licences with them "
+                          "when GPUs need one, and signers then add their signatures");
+  command
+      ->add_option("--issue-every", every->issue,
+                   "Minimum interval between licence batches, except for new GPUs and after an "
+                   "outage (default: 1h, or an hour for every 7,000 GPUs)")
+      ->needs(issue);
+  command->add_flag("--allow-public", options->allow_public,
+                    "Allow listening on addresses other than loopback");
+  command->add_flag("--insecure-cleartext", options->insecure_cleartext,
+                    "Allow non-loopback connections without TLS. Anyone on the network path can "
+                    "read the credentials");
+  add_other_authority(*command, *leader, "follow",
+                      "URL of another authority of the same fleet, whose orders this one copies");
+  command->footer(
+      "Example: daymark authority serve --dir auth --charter fleet.charter --log-key log.key");
+  session.on_run(*command, [options, leader, every, size, &session]() -> Outcome<Exit> {
+    DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
+    DAYMARK_CHECK(check_advertised(*options));
+    DAYMARK_CHECK(apply_intervals(*every, *options));
+    DAYMARK_CHECK(apply_fleet_size(*size, *options));
+    const std::unique_ptr<Clock> clock = session.clock();
+    options->clock_file = session.clock_file();
+    options->console_file = console_file();
+    options->peak_of_model = catalogue_peaks();
+    options->follow = leader->url;
+    DAYMARK_TRY(options->follow_access, http_access_of(*leader));
+    DAYMARK_CHECK(authority::run_authority(*options, *clock));
+    return Exit::success;
+  });
+}
+
+Outcome<Exit> print_pin(const std::string& file, const Session& session) {
+  DAYMARK_TRY(const std::string pem, read_text(file, 1UL << 20));
+  const Outcome<Digest> pin = net::certificate_pin(pem);
+  if (!pin) return refuse(pin.error().error.code, file);
+  session.print({{"pin", to_hex(*pin)}}, to_hex(*pin));
+  return Exit::success;
+}
+
+void add_pin(CLI::App& family, Session& session) {
+  auto file = std::make_shared<std::string>();
+  CLI::App* command = family.add_subcommand(
+      "pin", "Print the pin (public key hash) of a server certificate, for --tls-pin");
+  command->add_option("certificate", *file, "Certificate file (PEM)")->required();
+  command->footer("Example: daymark authority pin tls.pem");
+  session.on_run(*command, [file, &session] { return print_pin(*file, session); });
+}
+
+Outcome<Exit> move_store(const std::string& from, const std::string& to, const Session& session) {
+  SystemClock clock;
+  crypto::SystemRandom random;
+  DAYMARK_TRY(const authority::MoveReport moved, authority::move_fleet(from, to, clock, random));
+  session.print({{"from", moved.from},
+                 {"to", moved.to},
+                 {"orders", moved.orders},
+                 {"chips", moved.chips},
+                 {"paused_ms", moved.paused.value}},
+                fmt::format("{}: now contains the fleet from {}, with {} GPUs and {} orders; "
+                            "writes were paused for {} ms",
+                            moved.to, moved.from, moved.chips, moved.orders, moved.paused.value));
+  return Exit::success;
+}
+
+void add_move(CLI::App& family, Session& session) {
+  auto from = std::make_shared<std::string>();
+  auto to = std::make_shared<std::string>();
+  CLI::App* command = family.add_subcommand(
+      "move",
+      "Move a fleet's data between a directory and PostgreSQL while the authority is running");
+  command->add_option("--from", *from, "Directory or postgres:// URL that contains the fleet")
+      ->required();
+  command
+      ->add_option("--to", *to,
+                   "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
+                   "was moved out of")
+      ->required();
+  command->footer(
+      "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
+      "Example: daymark authority move --from auth --to postgres://daymark@db1,db2/fleet");
+  session.on_run(*command, [from, to, &session] { return move_store(*from, *to, session); });
+}
+
+}  // namespace
+
+void add_authority(CLI::App& app, Session& session) {
+  CLI::App* family =
+      app.add_subcommand("authority", "Run and manage the authority, the fleet's server");
+  family->require_subcommand(1);
+  add_serve(*family, session);
+  add_grants(*family, session);
+  add_pin(*family, session);
+  add_backup(*family, session);
+  add_restore(*family, session);
+  add_move(*family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,184 @@
+#include "simulate/step.h"
+
+#include <filesystem>
+#include <map>
+
+#include "common/answer_printer.h"
+#include "common/data_files.h"
+
+#include "daymark/base/errors.h"
+#include "daymark/base/json.h"
+#include "daymark/catalog/names.h"
+#include "daymark/model/impact/job_summary.h"
+#include "daymark/model/throughput/step_print.h"
+#include "daymark/workbook/table_file.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct ModelServerOptions {
+  MachineOptions machine;
+  throughput::Layout layout{.tensor = 0, .expert = 0};
+  throughput::ServeWork work;
+  std::string format = "fp8";
+};
+
+Outcome<Exit> print_step(const TrainingOptions& options, const Session& session) {
+  throughput::StepReport report;
+  DAYMARK_TRY(report.training, chosen_machine(options.machine));
+  DAYMARK_TRY(report.work, chosen_work(options));
+  DAYMARK_TRY(report.step, throughput::best_step(report.training, options.layout, report.work));
+  DAYMARK_TRY(const auto runs, chosen_runs(options.machine));
+  print_summarized(impact::step_summary(report, runs), printed_json(throughput::to_json(report)),
+                   throughput::to_text(report), session);
+  return Exit::success;
+}
+
+Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& session) {
+  throughput::ServeReport report;
+  report.work = options.work;
+  DAYMARK_TRY(report.work.format, throughput::format_named(options.format));
+  DAYMARK_TRY(report.system, chosen_machine(options.machine));
+  DAYMARK_TRY(report.serving, throughput::best_serving(report.system, options.layout, report.work));
+  print_summarized(impact::serving_summary(report), printed_json(throughput::to_json(report)),
+                   throughput::to_text(report), session);
+  return Exit::success;
+}
+
+void add_step(CLI::App& family, Session& session) {
+  auto options = std::make_shared<TrainingOptions>();
+  CLI::App* command = family.add_subcommand(
+      "step", "Estimate the time of a training step and how much of it is spent waiting");
+  add_machine_options(*command, options->machine);
+  add_training_options(*command, *options);
+  command->footer(
+      "Example: daymark twin step --system hgx-h100 --chips 512 --model 70b --tokens 16M --tp 8");
+  session.on_run(*command, [options, &session] { return print_step(*options, session); });
+}
+
+void add_model_server(CLI::App& family, Session& session) {
+  auto options = std::make_shared<ModelServerOptions>();
+  CLI::App* command = family.add_subcommand(
+      "serve", "Estimate how many tokens per second an inference server generates");
+  throughput::ServeWork& work = options->work;
+  add_machine_options(*command, options->machine);
+  command->add_option("--tp", options->layout.tensor,
+                      "Tensor-parallel size (default: the fastest size that fits in memory)");
+  command->add_option("--ep", options->layout.expert, "Expert-parallel size (default: all GPUs)");
+  command->add_option("--requests", work.requests, "Concurrent requests per GPU");
+  command->add_option("--context", work.context, "Tokens per request in the KV cache")
+      ->capture_default_str();
+  command->add_option("--prompt", work.prompt, "Tokens per prompt");
+  command->add_option("--prompt-tokens", work.prompt_tokens,
+                      "Prompt tokens that one GPU processes at a time");
+  command->add_option("--format", options->format, "Format of the weights: bf16, fp8 or int8")
+      ->capture_default_str();
+  command->add_option("--drafted", work.drafted, "Speculative tokens drafted per pass");
+  command->add_option("--accepted", work.accepted, "Fraction of drafted tokens that are accepted");
+  command->add_option("--overlap", work.overlap,
+                      "Fraction of overlap between communication and computation, from 0 to 1");
+  command->add_option("--memory-share", work.memory_share, "Fraction of memory bandwidth reached");
+  command->add_option("--compute-share", work.compute_share, "Fraction of peak compute reached");
+  command->footer(
+      "Example: daymark twin serve --system cm384 --chips 160 --model deepseek-v3 --format int8 "
+      "--requests 96");
+  session.on_run(*command, [options, &session] { return print_serving(*options, session); });
+}
+
+}  // namespace
+
+CLI::Validator large_number() {
+  const std::map<std::string, double> units{{"k", 1e3}, {"m", 1e6}, {"b", 1e9}, {"t", 1e12}};
+  return CLI::AsNumberWithUnit(units, CLI::AsNumberWithUnit::CASE_INSENSITIVE, "NUMBER[k|M|B|T]");
+}
+
+void add_model_options(CLI::App& command, MachineOptions& options) {
+  options.models = data_path("workload/models.csv");
+  command.add_option("--model", options.model,
+                     "Model: 70b, 405b, deepseek-v3 or one from --models");
+  command.add_option("--models", options.models,
+                     "Table of models, such as data/workload/models.csv");
+  command
+      .add_option("--parameters", options.parameters,
+                  "Number of parameters of a custom dense model")
+      ->transform(large_number());
+}
+
+void add_machine_options(CLI::App& command, MachineOptions& options) {
+  options.catalog = data_path("catalog");
+  command
+      .add_option("--system", options.system, "System or chip model, such as cm384, nvl72 or H100")
+      ->required();
+  command.add_option("--chips", options.chips, "Number of GPUs")->required();
+  add_model_options(command, options);
+  command.add_option("--layers", options.layers, "Number of layers of a custom model");
+  command.add_option("--hidden", options.hidden, "Hidden size of a custom model");
+  command.add_option("--catalog", options.catalog, "Directory of the hardware catalogue");
+}
+
+void add_training_options(CLI::App& command, TrainingOptions& options) {
+  throughput::StepWork& work = options.work;
+  work.tokens = 16e6;
+  command.add_option("--tokens", work.tokens, "Tokens per step, such as 16M")
+      ->transform(large_number());
+  command.add_option("--sequence", work.sequence, "Sequence length in tokens");
+  command.add_option("--tp", options.layout.tensor, "Tensor-parallel size");
+  command.add_option("--pp", options.layout.pipeline, "Number of pipeline stages");
+  command.add_option("--dp", options.layout.data, "Data-parallel size (number of model replicas)");
+  command.add_option("--ep", options.layout.expert, "Expert-parallel size");
+  command.add_option("--interleave", options.layout.interleave, "Model chunks per pipeline stage");
+  command.add_option("--mfu", work.mfu, "Fraction of peak performance reached while computing");
+  command.add_option(
+      "--overlap", work.overlap,
+      "Fraction of gradient and expert communication that overlaps with computation");
+  command.add_option("--activation-bytes", work.activation_bytes,
+                     "Activation bytes stored per token, layer and hidden unit");
+  command.add_flag("--recompute", work.recomputes, "Recompute activations instead of storing them");
+  command.add_option("--format", options.format, "Number format: bf16, fp8 or int8");
+  command.add_option("--algorithm", options.algorithm,
+                     "Tensor-parallel collective algorithm, such as ring or in-switch");
+}
+
+Outcome<throughput::Model> chosen_model(const MachineOptions& options) {
+  if (options.model.empty())
+    return throughput::dense_model(options.parameters, options.layers, options.hidden);
+  if (options.parameters != 0 || options.layers != 0 || options.hidden != 0) {
+    return refuse(
+        errc::usage_wrong, "--model",
+        "Give either --model, such as --model 70b, or --parameters, --layers and --hidden.");
+  }
+  DAYMARK_TRY(const std::string table, workbook::read_table(options.models));
+  DAYMARK_TRY(const auto models, throughput::read_models(table, options.models));
+  return throughput::find_model(models, options.model);
+}
+
+Outcome<throughput::Training> chosen_machine(const MachineOptions& options) {
+  DAYMARK_TRY(const catalog::Catalog catalog, catalog::load_catalog(options.catalog));
+  throughput::Training out;
+  DAYMARK_TRY(out.model, chosen_model(options));
+  DAYMARK_TRY(const catalog::System* const system, catalog::named_system(catalog, options.system));
+  DAYMARK_TRY(out.fabric, fabric::fabric_of(catalog, system->id, options.chips));
+  DAYMARK_TRY(out.chip, throughput::chip_of(catalog, out.fabric.chip));
+  return out;
+}
+
+Outcome<throughput::StepWork> chosen_work(const TrainingOptions& options) {
+  throughput::StepWork out = options.work;
+  DAYMARK_TRY(out.format, throughput::format_named(options.format));
+  DAYMARK_TRY(out.tensor_algorithm, collective::algorithm_named(options.algorithm));
+  return out;
+}
+
+Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& options) {
+  std::error_code error;
+  const bool has_runs = std::filesystem::exists(options.catalog + "/training_runs.csv", error);
+  return catalog::load_training_runs(has_runs ? options.catalog : data_path("catalog"));
+}
+
+void add_twin_step(CLI::App& family, Session& session) {
+  add_step(family, session);
+  add_model_server(family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,184 @@
+// daymark twin load|recovery|stop|grace: estimates for licence renewals and outages.
+#include "common/arguments.h"
+#include "simulate/timing_fleet.h"
+
+#include "daymark/model/impact/grace.h"
+#include "daymark/model/impact/load.h"
+#include "daymark/model/impact/outage.h"
+#include "daymark/model/impact/recovery.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct LoadArguments {
+  impact::LoadOptions inputs;
+  FleetArguments common;
+  std::string renewal = "6h";
+  std::string issue_every = "1h";
+};
+
+Outcome<Exit> run_twin_load(const LoadArguments& options, const Session& session) {
+  impact::LoadOptions inputs = options.inputs;
+  DAYMARK_TRY(inputs.renewal, duration_argument("--renewal", options.renewal));
+  DAYMARK_TRY(inputs.issue_every, duration_argument("--issue-every", options.issue_every));
+  return print_fleet_estimate(impact::load_answer, inputs, options.common, session);
+}
+
+void add_load(CLI::App& family, Session& session) {
+  auto options = std::make_shared<LoadArguments>();
+  impact::LoadOptions& inputs = options->inputs;
+  CLI::App* command = family.add_subcommand(
+      "load", "Estimate the load that a fleet puts on the authority, the log and the beacons");
+  add_fleet_options(*command, options->common.fleet);
+  command->add_option("--renewal", options->renewal, "Time between licence renewals of a GPU")
+      ->capture_default_str();
+  command->add_option("--issue-every", options->issue_every, "Time between licence batches")
+      ->capture_default_str();
+  command->add_option("--signers", inputs.signers, "Signatures required per batch")
+      ->capture_default_str();
+  command
+      ->add_option("--capacity", inputs.capacity_per_s,
+                   "Renewals per second that the authority can serve")
+      ->capture_default_str();
+  command->add_option("--landmarks", inputs.landmarks, "Beacons that a GPU contacts per renewal")
+      ->capture_default_str();
+  command->add_option("--probes", inputs.probes, "Packets sent to each beacon")
+      ->capture_default_str();
+  add_drawing_options(*command, options->common.drawing);
+  command->footer("Example: daymark twin load --chips 1500000 --renewal 24h");
+  session.on_run(*command, [options, &session] { return run_twin_load(*options, session); });
+}
+
+struct RecoveryArguments {
+  impact::RecoveryOptions inputs;
+  FleetArguments common;
+  TimingTexts timing;
+  std::string outage = "12h";
+};
+
+Outcome<Exit> run_twin_recovery(const RecoveryArguments& options, const Session& session) {
+  impact::RecoveryOptions inputs = options.inputs;
+  DAYMARK_TRY(inputs.timing, timing_of(options.timing));
+  DAYMARK_TRY(inputs.outage, duration_argument("--outage", options.outage));
+  return print_fleet_estimate(impact::recovery_answer, inputs, options.common, session);
+}
+
+void add_recovery(CLI::App& family, Session& session) {
+  auto options = std::make_shared<RecoveryArguments>();
+  CLI::App* command = family.add_subcommand(
+      "recovery", "Estimate how long the authority needs to recover from an outage");
+  add_fleet_options(*command, options->common.fleet);
+  command->add_option("--outage", options->outage, "Length of the outage")->capture_default_str();
+  command
+      ->add_option("--capacity", options->inputs.capacity_per_s,
+                   "Renewals per second that the authority can serve")
+      ->capture_default_str();
+  add_timing_options(*command, options->timing);
+  add_drawing_options(*command, options->common.drawing);
+  command->footer(
+      "Example: daymark twin recovery --chips 1500000 --renewal 24h --outage 12h --capacity 100");
+  session.on_run(*command, [options, &session] { return run_twin_recovery(*options, session); });
+}
+
+struct StopArguments {
+  impact::StopOptions inputs;
+  FleetArguments common;
+  TimingTexts timing;
+};
+
+Outcome<Exit> run_twin_stop(const StopArguments& options, const Session& session) {
+  impact::StopOptions inputs = options.inputs;
+  DAYMARK_TRY(inputs.timing, timing_of(options.timing));
+  return print_fleet_estimate(impact::stop_answer, inputs, options.common, session);
+}
+
+void add_stop(CLI::App& family, Session& session) {
+  auto options = std::make_shared<StopArguments>();
+  CLI::App* command = family.add_subcommand(
+      "stop", "Estimate when a fleet stops after licences are no longer issued");
+  add_fleet_options(*command, options->common.fleet);
+  add_timing_options(*command, options->timing);
+  command
+      ->add_option("--powered", options->inputs.powered,
+                   "Fraction of the time that GPUs are powered on")
+      ->capture_default_str();
+  add_drawing_options(*command, options->common.drawing);
+  command->footer(
+      "Example: daymark twin stop --renewal 6h --validity 24h --grace 48h --svg stop.svg");
+  session.on_run(*command, [options, &session] { return run_twin_stop(*options, session); });
+}
+
+struct GraceArguments {
+  impact::GraceOptions inputs;
+  impact::Quorum quorum;
+  TimingTexts timing;
+  DrawingOptions drawing;
+  std::string outage = "1h";
+  std::string away = "8h";
+  bool by_signers = false;
+};
+
+Outcome<Exit> run_twin_grace(GraceArguments options, const Session& session) {
+  impact::GraceOptions& inputs = options.inputs;
+  inputs.seed = options.drawing.seed;
+  DAYMARK_TRY(inputs.timing, timing_of(options.timing));
+  DAYMARK_TRY(inputs.outages.mean, duration_argument("--outage", options.outage));
+  DAYMARK_TRY(options.quorum.away, duration_argument("--away", options.away));
+  if (options.by_signers) inputs.quorum = options.quorum;
+  return print_answer(impact::grace_answer(inputs), options.drawing.svg, session);
+}
+
+void add_signer_options(CLI::App& command, GraceArguments& options) {
+  CLI::Option* const signers = command.add_option(
+      "--signers", options.quorum.signers,
+      "Derive the outages from this many signers, each unavailable independently");
+  signers->each([&options](const std::string&) { options.by_signers = true; });
+  command.add_option("--needed", options.quorum.needed, "Signatures required per batch")
+      ->capture_default_str()
+      ->needs(signers);
+  command
+      .add_option("--signer-availability", options.quorum.availability,
+                  "Fraction of the time that each signer is available")
+      ->capture_default_str()
+      ->needs(signers);
+  command.add_option("--away", options.away, "Average length of a signer's absence")
+      ->capture_default_str()
+      ->needs(signers);
+}
+
+void add_grace(CLI::App& family, Session& session) {
+  auto options = std::make_shared<GraceArguments>();
+  impact::GraceOptions& inputs = options->inputs;
+  CLI::App* command = family.add_subcommand(
+      "grace", "Estimate the grace period that keeps compliant GPUs running through outages");
+  add_timing_options(*command, options->timing);
+  command
+      ->add_option("--availability", inputs.outages.availability,
+                   "Fraction of the time that licences can be issued")
+      ->capture_default_str();
+  command->add_option("--outage", options->outage, "Mean length of an outage")
+      ->capture_default_str();
+  command
+      ->add_option("--risk", inputs.risk, "Acceptable probability per year that a licence lapses")
+      ->capture_default_str();
+  command->add_option("--loss", inputs.loss, "Fraction of a GPU's renewal attempts that fail")
+      ->capture_default_str();
+  add_signer_options(*command, *options);
+  add_drawing_options(*command, options->drawing);
+  command->footer(
+      "Examples: daymark twin grace --availability 0.99 --outage 8h\n"
+      "          daymark twin grace --signers 5 --needed 3 --signer-availability 0.99");
+  session.on_run(*command, [options, &session] { return run_twin_grace(*options, session); });
+}
+
+}  // namespace
+
+void add_twin_timing(CLI::App& family, Session& session) {
+  add_load(family, session);
+  add_recovery(family, session);
+  add_stop(family, session);
+  add_grace(family, session);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,61 @@
+#include "simulate/timing_fleet.h"
+
+#include "common/arguments.h"
+
+#include "daymark/model/impact/fleet_file.h"
+
+namespace daymark::cli {
+
+void add_fleet_options(CLI::App& command, FleetSize& fleet) {
+  CLI::Option* const chips =
+      command.add_option("--chips", fleet.chips, "Number of GPUs in the fleet")
+          ->capture_default_str();
+  CLI::Option* const file =
+      command.add_option("--fleet", fleet.file, "Count the GPUs in this inventory file instead")
+          ->type_name("FILE")
+          ->excludes(chips);
+  add_inventory_options(command, fleet.inventory, file);
+}
+
+Outcome<void> count_chips(FleetSize& fleet, const Session& session) {
+  if (fleet.file.empty()) return {};
+  DAYMARK_TRY(const census::ReadOptions reading, read_options_of(fleet.inventory, session));
+  DAYMARK_TRY(const impact::FleetFile read, impact::read_fleet(fleet.file, reading));
+  DAYMARK_CHECK(save_mappings(fleet.inventory, read.mappings));
+  fleet.chips = read.chips;
+  fleet.words = impact::to_words(read);
+  fleet.report = report_inventory(fleet.file, read.summary, read.mappings, session);
+  fleet.report.text = "\nRead from " + fleet.file + ":\n" + fleet.report.text;
+  return {};
+}
+
+void note_fleet_file(const FleetSize& fleet, impact::Estimate& answer) {
+  if (fleet.file.empty()) return;
+  answer.given.push_back({"--fleet", fleet.file});
+  answer.notes.push_back(fleet.file + ": " + fleet.words + ".");
+}
+
+void add_timing_options(CLI::App& command, TimingTexts& texts) {
+  command.add_option("--renewal", texts.renewal, "Time between licence renewals of a GPU (R)")
+      ->capture_default_str();
+  command.add_option("--validity", texts.validity, "How long a licence is valid (V)")
+      ->capture_default_str();
+  command.add_option("--grace", texts.grace, "Grace period, in powered-on time (G)")
+      ->capture_default_str();
+}
+
+Outcome<order::RenewalTiming> timing_of(const TimingTexts& texts) {
+  order::RenewalTiming out;
+  DAYMARK_TRY(out.renewal, duration_argument("--renewal", texts.renewal));
+  DAYMARK_TRY(out.validity, duration_argument("--validity", texts.validity));
+  DAYMARK_TRY(out.grace, duration_argument("--grace", texts.grace));
+  return out;
+}
+
+void add_drawing_options(CLI::App& command, DrawingOptions& options) {
+  command.add_option("--seed", options.seed, "Random seed for the simulation")
+      ->capture_default_str();
+  add_svg_option(command, options.svg);
+}
+
+}  // namespace daymark::cli

@@ -1,0 +1,173 @@
+// daymark usage check: verifies a statement's proof or a host's, without any installation.
+#include <algorithm>
+#include <filesystem>
+#include <fstream>
+#include <iostream>
+
+#include "common/arguments.h"
+#include "common/home.h"
+#include "usage/phrases.h"
+#include "usage/report.h"
+#include "usage/statement.h"
+#include <fmt/format.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/json.h"
+#include "daymark/evidence/basis.h"
+#include "daymark/usage/billing/proof_format.h"
+#include "daymark/usage/disclosure/proof_signers.h"
+
+namespace daymark::cli {
+
+namespace {
+
+struct CheckOptions {
+  std::string file;
+  std::vector<std::string> chips;  ///< Chip IDs that the user trusts.
+  std::string trust;
+  std::string prices;
+  StatementShape shape;
+};
+
+Outcome<std::vector<ChipId>> trusted_chips(const std::vector<std::string>& arguments) {
+  std::vector<ChipId> out;
+  for (const std::string& text : arguments) {
+    DAYMARK_TRY(const std::string id, chip_id_of(text));
+    DAYMARK_TRY(const ChipId chip, chip_argument(id));
+    out.push_back(chip);
+  }
+  return out;
+}
+
+std::string usage_topic(const usage::Statement& statement, Language language) {
+  if (!std::ranges::all_of(statement.chips, &usage::ChipCoverage::is_complete))
+    return usage_phrase::partial_usage.format(language);
+  const std::string& month = statement.options.month;
+  return month.empty() ? usage_phrase::usage_until_signing.format(language)
+                       : usage_phrase::usage_of_month.format(language, month);
+}
+
+void print_checked(const usage::UsageProof& proof, const usage::Statement& statement,
+                   const usage::SignerComparison& signers, const Session& session) {
+  auto json = printed_json(usage::to_json(statement));
+  json["result"] = signers.all_trusted ? "verified" : "consistent";
+  json["missing"] = signers.missing;
+  const evidence::Basis basis = usage::basis_of(proof, statement, signers);
+  const Language language = session.language();
+  std::string summary =
+      describe(basis, usage_topic(statement, language), language) + evidence::full_stop(language);
+  if (statement.time && statement.time->unmetered != Millis{}) {
+    summary = usage_phrase::with_unmetered.format(language, summary,
+                                                  usage::hours_in(statement.time->unmetered),
+                                                  usage::hours_in(statement.time->in_fleet()));
+  }
+  json["summary"] = summary;
+  json["basis"] = to_json(basis);
+  if (!signers.missing.empty()) json["proven"] = false;
+  for (std::size_t i = 0; i < proof.chips.size(); ++i) {
+    json["chips"][i]["id"] = to_hex(proof.chips[i].id.view());
+    json["chips"][i]["level"] = fmt::format("L{}", static_cast<unsigned>(proof.chips[i].level));
+    json["chips"][i]["as_of"] = to_rfc3339(proof.chips[i].as_of);
+  }
+  session.print(json, summary + "\n" + usage::to_text(statement) +
+                          usage::verification_text(proof, statement, signers));
+}
+
+Outcome<Exit> check_host_proof(ByteView file, CheckOptions options, const Session& session) {
+  const Result<usage::UsageProof> proof = usage::verify_usage_proof(file);
+  if (!proof) {
+    session.print(
+        {{"result", "refused"}, {"reason", error_json(proof.error().code, session.language())}},
+        "refused: this is not a valid usage proof: " +
+            describe(Failure(proof.error(), options.file), session.language()) +
+            " The proof of a statement is the file that ends in .proof.");
+    return Exit::negative;
+  }
+  if (!options.trust.empty() || !options.prices.empty()) {
+    return refuse(errc::usage_wrong, options.trust.empty() ? "--prices" : "--trust",
+                  "This option is for the proof of a statement. For a host's proof, pass the chip "
+                  "IDs with --chip.");
+  }
+  if (options.shape.by.empty()) options.shape.by = {"month"};
+  DAYMARK_CHECK(check_report_columns(options.shape));
+  if (options.shape.month.empty()) options.shape.month = proof->month;
+  const auto state = [&](const usage::StatementOptions& how) {
+    return usage::state_proof(*proof, how);
+  };
+  DAYMARK_TRY(const usage::Statement statement,
+              shaped_statement(options.shape, state, session.language()));
+  DAYMARK_TRY(const std::vector<ChipId> trusted, trusted_chips(options.chips));
+  const usage::SignerComparison signers = usage::compare_signers(*proof, trusted);
+  print_checked(*proof, statement, signers, session);
+  return signers.all_trusted ? Exit::success : Exit::not_done;
+}
+
+/// The first bytes tell the two kinds apart. The file may be a pipe, so it is opened only once.
+Outcome<Exit> check_proof(const CheckOptions& options, const Session& session) {
+  std::ifstream file;
+  if (options.file != "-") file.open(options.file, std::ios::binary);
+  std::istream& input = options.file == "-" ? std::cin : file;
+  if (!input)
+    return refuse(errc::file_not_opened, options.file, std::generic_category().message(errno));
+  std::string content;
+  const auto read = [&](std::size_t size) {
+    const std::size_t done = content.size();
+    content.resize(done + size);
+    input.read(content.data() + done, static_cast<std::streamsize>(size));
+    content.resize(done + static_cast<std::size_t>(input.gcount()));
+  };
+  read(billing::proof_magic.size());
+  const StatementShape& shape = options.shape;
+  if (content == billing::proof_magic) {
+    if (options.chips.empty() && shape.month.empty()) {
+      return check_statement(
+          input, {options.file, options.trust, options.prices, shape.by, shape.csv, shape.html},
+          session);
+    }
+    return refuse(errc::usage_wrong, options.chips.empty() ? "--month" : "--chip",
+                  "The proof of a statement names its own period and GPUs. Leave this option out.");
+  }
+  std::error_code is_pipe;
+  const std::uintmax_t size = std::filesystem::file_size(options.file, is_pipe);
+  if (!is_pipe && size > usage::usage_proof_max) return refuse(errc::file_too_large, options.file);
+  while (input && content.size() <= usage::usage_proof_max)
+    read(std::size_t{1} << 20U);
+  if (input) return refuse(errc::file_too_large, options.file);
+  if (input.bad())
+    return refuse(errc::file_not_read, options.file, std::generic_category().message(errno));
+  return check_host_proof(bytes_of(content), options, session);
+}
+
+}  // namespace
+
+void add_usage_check(CLI::App& family, Session& session) {
+  auto options = std::make_shared<CheckOptions>();
+  CLI::App* command = family.add_subcommand(
+      "check", "Verify the proof of a statement or of one host's usage, offline");
+  command
+      ->add_option(
+          "file", options->file,
+          "Proof from `usage statement`, `usage export`, `usage report --sign` or `usage open`")
+      ->required();
+  command->add_option("--trust", options->trust,
+                      "For a statement: the fleet's fingerprint. Without it, the best possible "
+                      "result is 'consistent'");
+  command->add_option("--prices", options->prices, prices_help);
+  command
+      ->add_option("--chip", options->chips,
+                   "For a host's proof: chip IDs that you trust, separated by commas. Without "
+                   "them, the best possible "
+                   "result is 'consistent'")
+      ->delimiter(',');
+  options->shape.by.clear();
+  options->shape.takes_statements = true;
+  add_shape_options(*command, options->shape);
+  command->footer(
+      "The exit status is 1 if the proof is refused, and 3 if it is only consistent or its "
+      "statement is incomplete.\n"
+      "Example: daymark usage check usage-2027-03.proof --trust 9f2c…");
+  session.on_run(*command, [options, &session] { return check_proof(*options, session); });
+}
+
+}  // namespace daymark::cli
