@@ -1,15 +1,20 @@
 # The program. With DAYMARK_ALL_COMMANDS off, which is how script/demo builds it, the optional sources and the modules that only they
 # use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
 # linked, so nothing is compiled twice.
-set(optional_names audit/ catalog/ conformance/ demo/ dossier/ fleet/ pod/ redteam/ seal/ stocktake/ twin/ unseal/ watch/ common/answer_printer
-  common/file_kind_optional common/inventory_input evidence/compare evidence/fetch gate/ask gate/container gate/enforce gate/holders gate/job gate/webhook host/stocktake locate/probe locate/records locate/respond log/monitor
-  usage/classify)
+set(optional_names allocation/ audit/ common/answer_printer common/inventory_input evidence/fetch fleet/watch
+  gate/ask gate/container gate/enforce gate/holders gate/job gate/seal/ gate/unseal/ gate/webhook gpu/catalog/ gpu/return
+  locate/probe locate/records locate/respond service/host_stocktake service/key_release service/monitor service/quota
+  usage/classify verify/file_kind_optional)
+# The demo runs only these simulations.
+set(core_simulations clock distance log_load report)
+list(JOIN core_simulations "|" core_pattern)
 list(JOIN optional_names "|" optional_pattern)
-file(GLOB core CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} main.cc */*.cc)
-set(optional ${core})
-list(FILTER core EXCLUDE REGEX "^(${optional_pattern})")
-list(FILTER optional INCLUDE REGEX "^(${optional_pattern})")
+file(GLOB_RECURSE core CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.cc)
 set(omitted omitted_commands.cc)
+set(optional ${core})
+list(FILTER optional INCLUDE REGEX "^(${optional_pattern}|simulate/)")
+list(FILTER optional EXCLUDE REGEX "^simulate/(${core_pattern})")
+list(REMOVE_ITEM core ${optional} ${omitted})
 
 daymark_precompiled_header(daymark_cli_pch cli_pch.h CLI11::CLI11)
 foreach(part IN ITEMS core optional omitted)

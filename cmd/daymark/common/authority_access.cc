@@ -121,20 +121,10 @@ Outcome<net::HttpAccess> http_access_of(const AuthorityAccess& access) {
   return out;
 }
 
-void add_login_keys(CLI::App& app) {
-  std::vector<CLI::App*> commands{&app};
-  while (!commands.empty()) {
-    CLI::App* const command = commands.back();
-    commands.pop_back();
-    std::ranges::copy(command->get_subcommands({}), std::back_inserter(commands));
-    const auto has = [&](const char* name) {
-      return command->get_option_no_throw(name) != nullptr;
-    };
-    const bool is_agent =
-        command->get_parent() != nullptr && command->get_parent()->get_name() == "agent";
-    if (has("--authority") && has("--credential") && !has("--key") && !is_agent)
-      command->add_option("--key")->description(login_key_help)->type_name("TEXT");
-  }
+void add_login_key(CLI::App& command) {
+  const auto has = [&](const char* name) { return command.get_option_no_throw(name) != nullptr; };
+  if (has("--authority") && has("--credential") && !has("--key"))
+    command.add_option("--key")->description(login_key_help)->type_name("TEXT");
 }
 
 Outcome<AuthorityAccess> with_saved_context(AuthorityAccess access) {

@@ -34,8 +34,8 @@ CLI::Option* add_other_authority(CLI::App& command, AuthorityAccess& access,
 /// Reads the credential file. Errors: those of read_credential.
 [[nodiscard]] Outcome<net::HttpAccess> http_access_of(const AuthorityAccess& access);
 
-/// Adds --key to each command below `app` that connects to an authority and has no such option.
-void add_login_keys(CLI::App& app);
+/// Adds --key to a command that connects to an authority and has no such option.
+void add_login_key(CLI::App& command);
 
 /// Fills in what the options leave open from the saved context. Without a URL, that is its address,
 /// trust and credential. The context's own URL gets only the trust. Errors: errc::usage_wrong if

@@ -1,34 +1,43 @@
-// Walks the tree of commands. The help, the shell completion and the man pages all use it.
+// Builds the tree of commands from commands.def, and walks it.
 #pragma once
 
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include <CLI/CLI.hpp>
+#include "common/session.h"
 
 namespace daymark::cli {
 
-/// Sorts the top-level commands into the groups that the help shows.
-void group_commands(CLI::App& app);
+/// The arguments after the program's name.
+using Words = std::vector<std::string>;
 
-/// Commands inherit the format, so call this before adding any.
-void set_help_format(CLI::App& app);
+/// The index of the first argument after the global options.
+[[nodiscard]] std::size_t command_index(const Words& words);
 
-/// The option's long names, without a former spelling that is accepted but no longer shown.
-[[nodiscard]] std::vector<std::string> current_long_names(const CLI::Option& option);
+/// True if `words`, such as "gpu list", are the present or the released name of a command.
+[[nodiscard]] bool is_command(std::string_view words);
 
-/// Calls `see` with each command below `app`, parents first, and its full name, such as "charter
+/// Adds the commands that `typed` can reach. Defining all of them would take longer than most
+/// commands run, and schedulers wait for the gate's answer. A released name is defined by the same
+/// function as the present one, so it has the same options, output and exit status.
+void add_commands(CLI::App& app, Session& session, const Words& typed);
+
+/// The direct subcommands, without hidden aliases.
+[[nodiscard]] std::vector<const CLI::App*> commands_of(const CLI::App& app);
+
+/// Calls `visit` with each command below `app`, parents first, and its full name, such as "charter
 /// new".
 void each_command(
     const CLI::App& app,
-    const std::function<void(const CLI::App& command, const std::string& words)>& see);
+    const std::function<void(const CLI::App& command, const std::string& words)>& visit);
 
-/// The direct subcommands.
-[[nodiscard]] std::vector<const CLI::App*> commands_of(const CLI::App& app);
+/// The full name of a command, such as "daymark order draft".
+[[nodiscard]] std::string full_name(const CLI::App& command);
 
-/// Suggests a command for a misspelt one, within an edit distance of two. Returns an empty string
-/// if none is close. `words` are the arguments after the program's name.
-[[nodiscard]] std::string meant_command(const CLI::App& app, const std::vector<std::string>& words);
+/// Suggests a command for a word that is misspelt or lacks its group. Returns an empty string if
+/// none is close.
+[[nodiscard]] std::string meant_command(const CLI::App& app, const Words& typed);
 
 }  // namespace daymark::cli

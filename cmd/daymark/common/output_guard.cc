@@ -34,29 +34,31 @@ struct OutputRule {
 
 /// The first rule that matches applies. An option whose name ends in "-out" needs no rule.
 constexpr auto output_rules = std::to_array<OutputRule>({
-    {.command = "agent run", .option = "--metrics", .writes_installation = true},
-    {.command = "agent run", .option = "--records", .writes_installation = true},
-    {.command = "agent run", .option = "--state", .writes_installation = true},
-    {"beacon serve", "--mesh"},
-    {"beacon serve", "--metrics"},
-    {"charter amend", "file", {"--from"}},
+    {.command = "service agent", .option = "--metrics-file", .writes_installation = true},
+    {.command = "service agent", .option = "--records", .writes_installation = true},
+    {.command = "service agent", .option = "--state", .writes_installation = true},
+    {"service beacon", "--mesh"},
+    {"service beacon", "--metrics-file"},
+    {"charter amend", "file", {"--charter"}},
     {.command = "charter export",
      .option = "file",
-     .may_repeat = {"--from"},
+     .may_repeat = {"--charter"},
      .writes_installation = true},
-    {"chip enroll", "--tpm-document"},
+    {"gpu enroll", "--tpm-document"},
     {"doctor", "--report"},
     {.command = "gate approve", .option = "--out", .companions = {"+.libraries"}},
-    {.command = "gate run", .option = "--log", .may_be_unreadable = true},
-    {"governor reseal", "--spare"},
-    {.command = "log proof", .option = "--out", .companions = {"+.entry", "+.tlog-proof"}},
-    {.command = "model sign", .option = "--out", .mark = "application/vnd.dev.sigstore.bundle"},
-    {.command = "pod log", .option = "--out", .mark = "daymark-pods-record-"},
-    {"seal", "--key"},
-    {"stocktake judge", "--csv", {"files", "--list"}},
-    {"stocktake judge", "--page", {"files", "--list"}},
-    {"stocktake judge", "--record", {"files", "--list", "--before"}},
-    {.command = "stocktake new", .option = "--out", .companions = {".list"}},
+    {.command = "gate run", .option = "--event-file", .may_be_unreadable = true},
+    {"gpu reseal", "--recovery-file"},
+    {.command = "evidence log-proof", .option = "--out", .companions = {"+.entry", "+.tlog-proof"}},
+    {.command = "evidence sign-model",
+     .option = "--out",
+     .mark = "application/vnd.dev.sigstore.bundle"},
+    {.command = "allocation log", .option = "--out", .mark = "daymark-pods-record-"},
+    {"gate seal", "--data-key"},
+    {"audit compare", "--csv", {"files", "--list"}},
+    {"audit compare", "--html", {"files", "--list"}},
+    {"audit compare", "--save-record", {"files", "--list", "--before"}},
+    {.command = "audit new", .option = "--out", .companions = {".list"}},
     {.command = "usage learn", .option = "--out", .mark = "\"unseen_weight\""},
     {"usage report", "--sign"},
     {.command = "usage statement",
@@ -70,7 +72,6 @@ constexpr auto output_rules = std::to_array<OutputRule>({
     {"", "--html"},
     {"", "--markdown"},
     {"", "--out"},
-    {"", "--page"},
     {"", "--save"},
     {"", "--save-charter"},
     {"", "--save-mapping", {"--mapping"}},
@@ -80,9 +81,10 @@ constexpr auto output_rules = std::to_array<OutputRule>({
 
 /// The values of these arguments are words, after which a user may well name the output.
 constexpr auto word_arguments = std::to_array<std::string_view>(
-    {"command", "id",       "kind",      "name",     "order",  "--account", "--at",    "--by",
-     "--chip",  "--commit", "--country", "--form",   "--host", "--job",     "--month", "--name",
-     "--near",  "--nonce",  "--reason",  "--serial", "--site", "--system",  "--text",  "--title"});
+    {"command",   "id",       "kind",        "name",        "order",    "--account", "--at",
+     "--by",      "--gpu",    "--gpu-model", "--trust-gpu", "--as-of",  "gpus",      "--commit",
+     "--country", "--form",   "--host",      "--job",       "--month",  "--name",    "--near",
+     "--nonce",   "--reason", "--serial",    "--site",      "--system", "--text",    "--title"});
 
 std::optional<OutputRule> output_rule_for(std::string_view command, std::string_view option) {
   const auto* const found = std::ranges::find_if(output_rules, [&](const OutputRule& rule) {
@@ -205,18 +207,11 @@ class GuardedOption {
 
 }  // namespace
 
-void guard_outputs(CLI::App& app, const Session& session) {
-  std::vector<std::pair<CLI::App*, std::string>> left{{&app, ""}};
-  while (!left.empty()) {
-    const auto [command, words] = left.back();
-    left.pop_back();
-    // CLI11 calls these checks when it has read all arguments, and before it runs any command.
-    for (CLI::Option* const option : command->get_options()) {
-      if (const auto rule = output_rule_for(words, option->get_name()))
-        option->each(GuardedOption(*command, words, *rule, session));
-    }
-    for (CLI::App* const below : command->get_subcommands([](CLI::App*) { return true; }))
-      left.emplace_back(below, words + (words.empty() ? "" : " ") + below->get_name());
+void guard_outputs(CLI::App& command, std::string_view words, const Session& session) {
+  // CLI11 calls these checks when it has read all arguments, and before it runs any command.
+  for (CLI::Option* const option : command.get_options()) {
+    if (const auto rule = output_rule_for(words, option->get_name()))
+      option->each(GuardedOption(command, std::string(words), *rule, session));
   }
 }
 

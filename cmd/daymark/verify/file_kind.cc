@@ -113,4 +113,16 @@ const FileKind* kind_of_file(const std::string& path) {
   return !is_other_array && evidence::parse_evidence_file(bytes_of(text)) ? &evidence : nullptr;
 }
 
+Words resolve_verify(Words words) {
+  const std::size_t at = command_index(words);
+  if (at + 1 >= words.size() || words[at] != "verify") return words;
+  const std::string& file = words[at + 1];
+  if (file.starts_with('-') || is_command("verify " + file)) return words;
+  const FileKind* const kind = kind_of_file(file);
+  if (kind == nullptr || kind->verify_command.empty()) return words;
+  const auto verify = words.begin() + static_cast<std::ptrdiff_t>(at);
+  words.insert(words.erase(verify), kind->verify_command.begin(), kind->verify_command.end());
+  return words;
+}
+
 }  // namespace daymark::cli

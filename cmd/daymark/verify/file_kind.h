@@ -6,6 +6,8 @@
 #include <string_view>
 #include <vector>
 
+#include "common/command_tree.h"
+
 #include "daymark/base/bytes.h"
 
 namespace daymark::cli {
@@ -23,5 +25,8 @@ struct FileKind {
 
 /// The part of kind_of_file that knows the files of commands which the demo's build leaves out.
 [[nodiscard]] const FileKind* kind_of_optional_file(ByteView content);
+
+/// Rewrites `verify FILE` to the command that verifies that kind of file.
+[[nodiscard]] Words resolve_verify(Words words);
 
 }  // namespace daymark::cli
