@@ -1,6 +1,6 @@
 // Runs a fleet simulation with ideal signatures. It reads a JSON plan from standard input and
-// writes the result to standard output. `daymark twin fleet` and `daymark redteam --all` start it.
-// No real chip accepts these signatures.
+// writes the result to standard output. `daymark simulate fleet` and `daymark simulate attacks
+// --all` start it. No real chip accepts these signatures.
 #include <cstdio>
 #include <iostream>
 #include <iterator>

@@ -78,7 +78,7 @@ bool is_output_lost() {
          !S_ISSOCK(output.st_mode);
 }
 
-int run(Words words) {
+int run_command_line(Words words) {
   CLI::App app("Daymark tracks and limits the use of GPUs and other AI accelerators.", "daymark");
   app.set_version_flag("--version", DAYMARK_VERSION, "Print the version");
   app.require_subcommand(1);
@@ -113,7 +113,7 @@ int main(int argc, char** argv) {
   try {
     if (argc > 1 && argv[1] == daymark::device::driver_process_command)
       return daymark::device::run_driver_process(daymark::cli::Words(argv + 2, argv + argc));
-    return daymark::cli::run(daymark::cli::Words(argv + 1, argv + argc));
+    return daymark::cli::run_command_line(daymark::cli::Words(argv + 1, argv + argc));
   } catch (const std::exception& unexpected) {
     fmt::print(stderr, "daymark: internal error: {}\n", unexpected.what());
     return static_cast<int>(daymark::cli::Exit::not_done);

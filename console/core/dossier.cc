@@ -1,5 +1,5 @@
-// `daymark dossier` on the module's files. console/src/core/dossier.ts describes the arguments and
-// the answers, and names the directories.
+// `daymark audit dossier` on the module's files. console/src/core/dossier.ts describes the
+// arguments and the answers, and names the directories.
 #include <algorithm>
 #include <iterator>
 #include <ranges>

@@ -1,4 +1,4 @@
-// `daymark evidence verify` on the answer of a confidential VM and its GPUs.
+// `daymark verify evidence` on the answer of a confidential VM and its GPUs.
 // console/src/core/evidence.ts describes the arguments and the answer.
 #include "given.h"
 #include "port/algorithms.h"

@@ -1,4 +1,4 @@
-// `daymark stocktake new` and `daymark stocktake judge` on files that the page passes in.
+// `daymark audit new` and `daymark audit compare` on files that the page passes in.
 // console/src/core/stocktake.ts describes the arguments and the answers.
 #include <map>
 #include <ranges>

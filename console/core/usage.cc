@@ -1,5 +1,5 @@
 // Verifies the proof of a usage statement, and adds up the authority's summaries by account. Both
-// use the code of `daymark usage check`.
+// use the code of `daymark verify usage`.
 #include "question.h"
 
 #include "daymark/base/errors.h"

@@ -71,7 +71,7 @@ export class AuditFolder {
     );
     this.write('gpus', `driver 570.86.15\n${signs ? 'confidential on\n' : ''}${gpus.join('')}`);
     assert.doesNotMatch(
-      this.run(`stocktake answer s.challenge --host ${host} --out ${host}.answer ${options}`),
+      this.run(`audit answer s.challenge --host ${host} --out ${host}.answer ${options}`),
       /"error"/,
     );
   }

@@ -70,7 +70,7 @@ async function measureFleet(fleet: Installation, open: Open) {
   const page = await open(fleet.link());
   const first = await shownAfter(page, `${count} rows`);
   report(`first view with all ${count} chips`, first.millis, 2000);
-  console.log(`  ${(first.millis / plain).toFixed(2)} times daymark chip list`);
+  console.log(`  ${(first.millis / plain).toFixed(2)} times daymark gpu list`);
   const searches = ['r', 'rack', 'rack01', 'ascend rack1', 'node', 'node01 gpu3', 'nothing', ''];
   report('filter at once', await filterTime(page, searches), 100);
   await page.getByText(/Checked in this browser: [1-9]/).waitFor();

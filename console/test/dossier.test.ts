@@ -35,7 +35,7 @@ function evidenceOfMove(): AuditFolder {
 function programWrites(folder: AuditFolder, options: string): [page: Buffer, todo: Buffer] {
   mkdirSync(`${folder.path}/sent`, { recursive: true });
   folder.run(
-    `dossier --from evidence --out sent/dossier.html --with-evidence --todo todo.html ${options}`,
+    `audit dossier --evidence evidence --out sent/dossier.html --with-evidence --todo todo.html ${options}`,
   );
   return [folder.read('sent/dossier.html'), folder.read('todo.html')];
 }
@@ -168,7 +168,7 @@ test("offline: a regulator verifies the program's dossier, and notices what was 
     await page.getByLabel('Choose a directory').setInputFiles(`${folder.path}/sent`);
     await sees(page, 'dossier.html is identical');
     await chooseTrust(page, (trust) => {
-      const json = folder.run(`dossier --from evidence ${options} ${trust}`);
+      const json = folder.run(`audit dossier --evidence evidence ${options} ${trust}`);
       return (JSON.parse(json) as { summary: string }).summary;
     });
 

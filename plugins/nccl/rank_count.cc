@@ -87,7 +87,8 @@ void RankCount::leave(std::uint64_t communicator) {
 
 RankAnswer RankCount::report(std::size_t ranks, std::size_t here) {
   using Kind = RankAnswer::Kind;
-  if (!connect()) return {Kind::unreachable, "the rank counter (daymark pod ranks) is not running"};
+  if (!connect())
+    return {Kind::unreachable, "the rank counter (daymark allocation ranks) is not running"};
   const std::string request =
       "1 " + std::to_string(ranks) + " " + std::to_string(here) + " " + job_name();
   std::array<char, 2048> answer{};
@@ -97,7 +98,7 @@ RankAnswer RankCount::report(std::size_t ranks, std::size_t here) {
   const ssize_t size = answered ? ::recv(socket_, answer.data(), answer.size(), 0) : -1;
   if (size <= 0) {
     close();
-    return {Kind::unreachable, "the rank counter (daymark pod ranks) is not responding"};
+    return {Kind::unreachable, "the rank counter (daymark allocation ranks) is not responding"};
   }
   const std::string text(answer.data(), static_cast<std::size_t>(size));
   if (text == "ok") return {};

@@ -1,4 +1,4 @@
-// Tracks this process's ranks and reports them to `daymark pod ranks`
+// Tracks this process's ranks and reports them to `daymark allocation ranks`
 // (gate/cluster/rank_listener.h).
 #pragma once
 

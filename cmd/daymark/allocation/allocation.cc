@@ -160,7 +160,8 @@ void add_open(CLI::App& family, Session& session) {
   command->add_option("--for", options->life, "How long the allocation lasts unless it is renewed")
       ->capture_default_str();
   command->footer(
-      "Example: daymark pod open --job slurm:12 --chips 16 --here 8\nEvery host of a job can run "
+      "Example: daymark allocation open --job slurm:12 --job-size 16 --gpus 8\nEvery host of a job "
+      "can run "
       "the same command, and they share one allocation.\n"
       "Exits with status 0 if the job may start, or 1 if it was refused.");
   session.on_run(*command, [options, &session] { return open_allocation(*options, session); });
@@ -170,27 +171,30 @@ void add_renew_and_close(CLI::App& family, Session& session) {
   auto job = std::make_shared<std::string>();
   auto life = std::make_shared<std::string>("24h");
   CLI::App* renew = family.add_subcommand("renew", "Extend a job's allocation");
-  renew->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
+  renew->add_option("--job", *job, "Job name that was given to `daymark allocation open`")
+      ->required();
   renew->add_option("--for", *life, "New duration of the allocation, counted from now")
       ->capture_default_str();
-  renew->footer("Example: daymark pod renew --job slurm:12 --for 2d");
+  renew->footer("Example: daymark allocation renew --job slurm:12 --for 2d");
   session.on_run(*renew, [job, life, &session] { return renew_allocation(*job, *life, session); });
   CLI::App* close =
       family.add_subcommand("close", "Release a job's allocation, or this host's share of it");
-  close->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
-  close->footer("Example: daymark pod close --job slurm:12");
+  close->add_option("--job", *job, "Job name that was given to `daymark allocation open`")
+      ->required();
+  close->footer("Example: daymark allocation close --job slurm:12");
   session.on_run(*close, [job, &session] { return close_allocation(*job, session); });
 }
 
 void add_lists(CLI::App& family, Session& session) {
   CLI::App* list =
       family.add_subcommand("list", "List the allocations and the total number of GPUs in use");
-  list->footer("Example: daymark pod list");
+  list->footer("Example: daymark allocation list");
   session.on_run(*list, [&session] { return list_allocations("", session); });
   auto job = std::make_shared<std::string>();
   CLI::App* show = family.add_subcommand("show", "Show one job's allocation");
-  show->add_option("--job", *job, "Job name that was given to `daymark pod open`")->required();
-  show->footer("Example: daymark pod show --job slurm:12");
+  show->add_option("--job", *job, "Job name that was given to `daymark allocation open`")
+      ->required();
+  show->footer("Example: daymark allocation show --job slurm:12");
   session.on_run(*show, [job, &session] { return list_allocations(*job, session); });
 }
 

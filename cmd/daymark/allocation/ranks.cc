@@ -1,4 +1,4 @@
-// daymark pod ranks: counts the ranks of this machine's jobs, for NCCL's plugin.
+// daymark allocation ranks: counts the ranks of this machine's jobs, for NCCL's plugin.
 #include "common/home.h"
 
 #include "daymark/cluster/errors.h"
@@ -40,7 +40,7 @@ void add_pod_ranks(CLI::App& family, Session& session) {
                    "Path of the socket that the plugin connects to. All users may connect")
       ->envname("DAYMARK_RANKS")
       ->capture_default_str();
-  command->footer("Example: daymark pod ranks --socket /run/daymark-ranks/socket");
+  command->footer("Example: daymark allocation ranks --socket /run/daymark-ranks/socket");
   session.on_run(*command, [socket, &session] { return count_ranks(*socket, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark pod log and daymark verify pods: export the quota service's log, and verify it.
+// daymark allocation log and daymark verify pods: export the quota service's log, and verify it.
 #include "common/home.h"
 #include <fmt/format.h>
 
@@ -97,12 +97,13 @@ void add_pod_log(CLI::App& family, Session& session) {
   auto options = std::make_shared<PodLogOptions>();
   CLI::App* command = family.add_subcommand(
       "log", "Export the cluster quota service's log to a file that anyone can verify");
-  command->add_option("--dir", options->directory,
-                      "The quota service's directory, as given to `daymark pod serve`. The service "
-                      "can keep running");
+  command->add_option(
+      "--dir", options->directory,
+      "The quota service's directory, as given to `daymark service quota`. The service "
+      "can keep running");
   command->add_option("--out", options->out, "Record file to write")->required();
   command->add_flag("--names", options->names, "Include job names in the record");
-  command->footer("Example: daymark pod log --out site.pods");
+  command->footer("Example: daymark allocation log --out site.pods");
   session.on_run(*command, [options, &session] { return write_log_record(*options, session); });
 }
 
@@ -110,7 +111,8 @@ void add_verify_pods(CLI::App& family, Session& session) {
   auto options = std::make_shared<VerifyPodsOptions>();
   CLI::App* command = family.add_subcommand(
       "pods", "Verify that no more GPUs worked together than the licence allows");
-  command->add_option("file", options->file, "Record file from `daymark pod log`")->required();
+  command->add_option("file", options->file, "Record file from `daymark allocation log`")
+      ->required();
   command->add_option(
       "--signer", options->signer,
       "Public key of the quota service that you trust (register.pub in its directory)");
@@ -119,7 +121,8 @@ void add_verify_pods(CLI::App& family, Session& session) {
       "Cluster limit to verify against, regardless of the limit that the hosts reported");
   command->add_option("--before", options->before,
                       "Earlier record from the same quota service, which this record must extend");
-  command->footer("Example: daymark verify pods site.pods --cluster 384 --signer register.pub");
+  command->footer(
+      "Example: daymark verify allocations site.pods --cluster 384 --signer register.pub");
   session.on_run(*command, [options, &session] { return verify_pods(*options, session); });
 }
 

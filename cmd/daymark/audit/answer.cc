@@ -1,4 +1,4 @@
-// daymark stocktake answer.
+// daymark audit answer.
 #include <cstdio>
 
 #include "audit/answer_bmcs.h"
@@ -126,11 +126,11 @@ void add_stocktake_answer(CLI::App& family, Session& session) {
       ->excludes("--host", "--tpm-key-out");
   command->footer(
       "Examples:\n"
-      "  daymark stocktake answer site.challenge --site B --out node7.answer\n"
-      "  srun --nodes 8 --ntasks-per-node 1 --gres gpu:8 daymark stocktake answer "
+      "  daymark audit answer site.challenge --site B --out node7.answer\n"
+      "  srun --nodes 8 --ntasks-per-node 1 --gres gpu:8 daymark audit answer "
       "/shared/site.challenge\n"
-      "  ssh node7 daymark stocktake answer - --out - < site.challenge > node7.answer\n"
-      "  daymark stocktake answer site.challenge --bmcs bmcs.csv --credentials logins.csv --out "
+      "  ssh node7 daymark audit answer - --out - < site.challenge > node7.answer\n"
+      "  daymark audit answer site.challenge --bmcs bmcs.csv --credentials logins.csv --out "
       "answers\n"
       "Exit status with --bmcs: 0 if every GPU of every BMC returned a report, otherwise 1");
   on_run_translated(session, *command,

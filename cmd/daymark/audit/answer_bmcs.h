@@ -1,4 +1,4 @@
-// daymark stocktake answer --bmcs.
+// daymark audit answer --bmcs.
 #pragma once
 
 #include "audit/bmc_options.h"

@@ -1,4 +1,4 @@
-// daymark stocktake attest: the program that the audit image runs.
+// daymark audit attest: the program that the audit image runs.
 #include <cstdio>
 
 #include <fmt/format.h>
@@ -72,7 +72,7 @@ void add_stocktake_attest(CLI::App& family, Session& session) {
       ->add_option("--tpm", options->tpm, "TPM to use: swtpm:… or device:… (default: /dev/tpmrm0)")
       ->envname("DAYMARK_TPM");
   command->footer(
-      "Example: daymark stocktake attest\n"
+      "Example: daymark audit attest\n"
       "Exit status with --collector: 0 if the answer was accepted, 1 if it was rejected, and "
       "higher "
       "if it was not delivered");

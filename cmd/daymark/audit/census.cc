@@ -120,7 +120,7 @@ void add_fleet_census(CLI::App& family, Session& session) {
   command->add_option("--html", options->html, "Also write a report to this HTML file");
   add_authority_options(*command, options->authority,
                         "URL of the authority (default: the one started by `daymark up`)");
-  command->footer("Example: daymark fleet census --keep --csv december.csv --html december.html");
+  command->footer("Example: daymark audit census --keep --csv december.csv --html december.html");
   session.on_run(*command, [options, &session] { return count_fleet(*options, session); });
 }
 

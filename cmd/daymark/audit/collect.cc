@@ -1,4 +1,4 @@
-// daymark stocktake collect: receives the answers of machines that run the audit image.
+// daymark audit collect: receives the answers of machines that run the audit image.
 #include <cstdio>
 #include <filesystem>
 
@@ -93,7 +93,7 @@ void add_stocktake_collect(CLI::App& family, Session& session) {
                     "Allow an address other than loopback");
   command->add_option("--out", options->out, "Directory for the answers")->required();
   command->footer(
-      "Example: daymark stocktake collect site.challenge --listen 192.0.2.1:4470 --allow-public "
+      "Example: daymark audit collect site.challenge --listen 192.0.2.1:4470 --allow-public "
       "--out answers");
   on_run_translated(session, *command,
                     [options, &session] { return collect_image_answers(*options, session); });

@@ -1,4 +1,4 @@
-// daymark stocktake judge: compares the answers with the inventory list.
+// daymark audit judge: compares the answers with the inventory list.
 #include <cmath>
 
 #include "audit/translate.h"
@@ -122,7 +122,7 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
       "Also write the challenge, list and answers to one file that others can verify again; the "
       "record of another stocktake is kept as a numbered copy");
   command->footer(
-      "Example: daymark stocktake judge site.challenge *.answer --page site.html --record "
+      "Example: daymark audit compare site.challenge *.answer --html site.html --save-record "
       "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, and "
       "trusted beacons confirm any countries that you gave; otherwise 1. With the audit image, a "
       "GPU that a confirmed machine reports need not sign.");

@@ -1,4 +1,4 @@
-// daymark stocktake compute: work that only so many chips can do in time, for those that sign
+// daymark audit compute: work that only so many chips can do in time, for those that sign
 // nothing.
 #include <cmath>
 
@@ -283,7 +283,7 @@ std::string describe_gpus_shown(const compute::Task& task, std::optional<double>
   return out + say(stocktake_phrase::timings_unmeasured);
 }
 
-/// Writes the result of a valid answer for `stocktake judge`.
+/// Writes the result of a valid answer for `audit compare`.
 Outcome<void> write_compute_result(const ComputeOptions& options, const compute::Task& task,
                                    std::uint32_t shown, double took, UnixMillis now) {
   DAYMARK_TRY(const auto file, read_file(options.stocktake, stocktake::record_size_max));
@@ -371,7 +371,7 @@ void add_new_task(CLI::App& family, Session& session) {
   command->add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
   command->add_option("--out", options->out, "File to write")->required();
   command->footer(
-      "Example: daymark stocktake compute new --model h20-sxm --chips 8 --out site.compute");
+      "Example: daymark audit compute new --gpu-model h20-sxm --gpus 8 --out site.compute");
   on_run_translated(session, *command, [options, &session] { return new_task(*options, session); });
 }
 
@@ -391,7 +391,7 @@ void add_answer_task(CLI::App& family, Session& session) {
                       "Time that the auditor allows, such as 700s (default: from the catalogue)");
   command->add_flag("--measure", options->measure_only,
                     "Only measure the devices; exit 1 if they cannot meet the deadline");
-  command->footer("Example: daymark stocktake compute answer trial.compute");
+  command->footer("Example: daymark audit compute answer trial.compute");
   on_run_translated(session, *command,
                     [options, &session] { return answer_task(*options, session); });
 }
@@ -419,7 +419,7 @@ void add_check_answer(CLI::App& family, Session& session) {
   stocktake->needs(took, host, out);
   host->needs(stocktake);
   out->needs(stocktake);
-  command->footer("Example: daymark stocktake compute check site.compute node7.answer --took 75s");
+  command->footer("Example: daymark audit compute check site.compute node7.answer --took 75s");
   on_run_translated(session, *command,
                     [options, &session] { return check_answer(*options, session); });
 }

@@ -224,7 +224,7 @@ void add_dossier(CLI::App& app, Session& session) {
       "--blank", options->blank,
       "Write a template for written answers; with --from, it also lists the differences");
   command->footer(
-      "Example: daymark dossier --form h20-buyers --from evidence --out dossier.html "
+      "Example: daymark audit dossier --form h20-buyers --evidence evidence --out dossier.html "
       "--with-evidence\nExit status: 1 if evidence is invalid, contradicts an answer or differs "
       "without an explanation; 0 does not mean that anything is proved");
   on_run_translated(session, *command,

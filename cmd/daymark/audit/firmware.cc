@@ -61,7 +61,7 @@ void add_evidence_compare(CLI::App& evidence, Session& session) {
       "--simulation-root", arguments->simulation_root,
       "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
   command->footer(
-      "Example: daymark evidence compare site.record --against partner.json\nExit status: 0 if all "
+      "Example: daymark audit firmware site.record --against partner.json\nExit status: 0 if all "
       "GPUs match, 1 if any differs or is undecided");
   session.on_run(*command, [arguments, &session] { return compare_firmware(*arguments, session); });
 }

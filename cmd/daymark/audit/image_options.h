@@ -1,4 +1,4 @@
-// The options and files that `daymark stocktake new --image` adds.
+// The options and files that `daymark audit new --audit-image` adds.
 #pragma once
 
 #include "audit/translate.h"

@@ -151,7 +151,7 @@ std::string describe_saved_lists(const std::vector<PackedList>& lists, const Jso
 
 std::string_view what_was_done(const ImportOptions& options) {
   if (options.apply)
-    return "The lists were saved. Run `daymark fleet census` to see which GPUs are present.\n";
+    return "The lists were saved. Run `daymark audit census` to see which GPUs are present.\n";
   const bool is_change = !options.files.empty() || !options.forgotten.empty();
   return is_change ? "Nothing was changed. Add --apply to save the changes.\n" : "";
 }
@@ -200,7 +200,7 @@ void add_fleet_import(CLI::App& family, Session& session) {
       "--charter", options->charter,
       "Charter file used to verify board return records (default: the installation's)");
   command->add_option("--csv", options->csv, "Also write the GPUs to this CSV file");
-  command->footer("Example: daymark fleet import netbox-inventory.csv smi/*.xml sinfo.txt --apply");
+  command->footer("Example: daymark audit import netbox-inventory.csv smi/*.xml sinfo.txt --apply");
   session.on_run(*command, [options, &session] { return import_lists(*options, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark stocktake new.
+// daymark audit new.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -250,7 +250,7 @@ void add_stocktake_new(CLI::App& family, Session& session) {
       ->required();
   command->add_flag("--replace", options->replace, "Overwrite an existing challenge and list");
   command->footer(
-      "Example: daymark stocktake new --list shipping.csv --window 10m --out site.challenge\n"
+      "Example: daymark audit new --list shipping.csv --window 10m --out site.challenge\n"
       "  --site north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
   on_run_translated(session, *command,
                     [options, &session] { return make_stocktake(*options, session); });

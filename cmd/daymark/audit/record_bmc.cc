@@ -1,4 +1,4 @@
-// daymark stocktake record-bmc: saves a BMC's resources for a bug report.
+// daymark audit record-bmc: saves a BMC's resources for a bug report.
 #include "audit/bmc_options.h"
 #include <fmt/format.h>
 
@@ -54,7 +54,7 @@ void add_stocktake_record_bmc(CLI::App& family, Session& session) {
   command->add_option("--host", options->host, "Server to record, if the list has several");
   command->add_option("--out", options->out, "File to write (JSON)")->required();
   command->footer(
-      "Example: daymark stocktake record-bmc --bmcs bmcs.csv --credentials credentials.csv --host "
+      "Example: daymark audit record-bmc --bmcs bmcs.csv --credentials credentials.csv --host "
       "node1 --out bmc.json\n"
       "Exit status: 1 if some resources could not be read");
   session.on_run(*command, [options, &session] { return record_one_bmc(*options, session); });

@@ -110,7 +110,7 @@ void add_keygen(CLI::App& app, Session& session) {
           "For a log's key: the log's public name, such as example.org/fleet (default: NAME)")
       ->excludes(token)
       ->excludes("--spare");
-  command->footer("Example: daymark keygen regulator-a --out keys");
+  command->footer("Example: daymark charter keygen regulator-a --out keys");
   session.on_run(*command, [options, &session] { return keygen(*options, session); });
 }
 

@@ -20,7 +20,8 @@ void add_charter_replace_key(CLI::App& family, Session& session) {
   add_key_change_options(*command, *change);
   command->footer(
       "Example: daymark charter replace-key owner new/owner.pub --key owner-spare.key\n"
-      "If a witness, mirror or beacon lost its key, let a new one join and run `daymark admit NEW "
+      "If a witness, mirror or beacon lost its key, let a new one join and run `daymark fleet "
+      "admit NEW "
       "--replace OLD`. Restore a lost log key from a backup, because the amendment that replaces "
       "it must itself be logged.");
   session.on_run(*command, [change, &session] { return change_party_keys(*change, session); });

@@ -49,7 +49,7 @@ void add_geofence_options(CLI::App& command, std::string& charter_file, bool& en
   add_end_fence_option(command, ends);
   command
       .add_option("--save-charter", charter_file,
-                  "Only write the amended charter to this file, for `daymark fence compile "
+                  "Only write the amended charter to this file, for `daymark order fence compile "
                   "--next-charter`")
       ->excludes("--end-fence");
 }
@@ -103,7 +103,7 @@ std::string independence_warning(const order::Charter& charter, nlohmann::ordere
   document["not_independent"] = names;
   return fmt::format(
       "Warning: these witnesses, mirrors and beacons are not independent, because their keys are "
-      "on the authority's machine: {}. `daymark up production` replaces them.\n",
+      "on the authority's machine: {}. `daymark fleet production` replaces them.\n",
       sanitise(fmt::to_string(fmt::join(names, ", "))));
 }
 

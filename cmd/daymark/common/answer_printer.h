@@ -1,4 +1,4 @@
-// Prints the results of `daymark twin` and writes their charts.
+// Prints the results of `daymark simulate` and writes their charts.
 #pragma once
 
 #include <string>

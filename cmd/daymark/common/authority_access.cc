@@ -88,7 +88,7 @@ CLI::Option* add_authority_options(CLI::App& command, AuthorityAccess& access,
       ->envname("DAYMARK_TLS_CA");
   command
       .add_option("--tls-pin", access.trust.pin,
-                  "SHA-256 of the server's public key for HTTPS, as printed by `daymark authority "
+                  "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet "
                   "pin`, or several separated by commas")
       ->envname("DAYMARK_TLS_PIN");
   command.add_flag("--insecure-cleartext", access.insecure_cleartext,

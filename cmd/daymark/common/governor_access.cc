@@ -33,7 +33,7 @@ Outcome<std::string> socket_of(const GovernorAccess& access) {
   if (home->chips.size() == 1) return home->chips.front().governor;
   if (home->chips.empty()) {
     return refuse(errc::usage_wrong, home_folder(),
-                  "This installation has no GPU. Run `daymark host show` to check the driver.");
+                  "This installation has no GPU. Run `daymark gpu readings` to check the driver.");
   }
   std::string names;
   for (const installation::ContextChip& chip : home->chips)

@@ -1,4 +1,5 @@
-// daymark bundle make, daymark verify bundle|tpm: evidence that a third party can verify offline.
+// daymark evidence bundle, daymark verify bundle|tpm: evidence that a third party can verify
+// offline.
 #include "audit/egress.h"
 #include "common/arguments.h"
 #include "common/authority_access.h"
@@ -119,7 +120,7 @@ void add_bundle(CLI::App& app, Session& session) {
       command->add_option("--chain", options->chain, "Certificate chain for --report (PEM)");
   report->needs(chain);
   command->add_option("--out", options->out, "Bundle file to write")->required();
-  command->footer("Example: daymark bundle make --chip gpu0 --out c.bundle");
+  command->footer("Example: daymark evidence bundle --gpu gpu0 --out c.bundle");
   session.on_run(*command, [options, &session] { return make(*options, session); });
 
   CLI::App* verification = app.add_subcommand("verify", "Verify evidence from others, offline");

@@ -150,7 +150,7 @@ void add_evidence_fetch(CLI::App& evidence, Session& session) {
       ->required();
   command
       ->add_option("--out", options->out,
-                   "Directory for `evidence verify --collateral`; the files in it are kept")
+                   "Directory for `verify evidence --collateral`; the files in it are kept")
       ->required();
   command->add_option("--chain", options->chain,
                       "Certificate chain of a report that has none (PEM, leaf first)");

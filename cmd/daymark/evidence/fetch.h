@@ -1,4 +1,4 @@
-// daymark evidence fetch: downloads the collateral that `evidence verify` needs.
+// daymark evidence fetch: downloads the collateral that `verify evidence` needs.
 #pragma once
 
 #include "common/session.h"

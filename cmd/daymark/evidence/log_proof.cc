@@ -1,5 +1,5 @@
-// daymark log proof|verify|monitor|bench: fetches and verifies inclusion proofs, and monitors a
-// log.
+// daymark evidence log-proof|verify|monitor|bench: fetches and verifies inclusion proofs, and
+// monitors a log.
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
@@ -79,7 +79,7 @@ void add_log(CLI::App& app, Session& session) {
       ->add_option("--out", wanted->out,
                    "Prefix of the files to write: PREFIX.entry and PREFIX.tlog-proof")
       ->required();
-  command->footer("Example: daymark log proof 5c1f… --authority URL --out suspend");
+  command->footer("Example: daymark evidence log-proof 5c1f… --authority URL --out suspend");
   session.on_run(*command, [wanted, &session] { return proof(*wanted, session); });
 
   auto given = std::make_shared<VerifyOptions>();
@@ -90,7 +90,8 @@ void add_log(CLI::App& app, Session& session) {
   check->add_option("--charter", given->charter, "Charter file that lists the witnesses you trust")
       ->required();
   check->add_flag("--mirrors", given->mirrors, "Also require the mirrors' signatures");
-  check->footer("Example: daymark log verify --proof s.tlog-proof --entry s.entry --charter c");
+  check->footer(
+      "Example: daymark verify log-proof --proof s.tlog-proof --entry s.entry --charter c");
   session.on_run(*check, [given, &session] { return verify_proof(*given, session); });
   add_log_bench(*family, session);
   add_log_monitor(*family, session);

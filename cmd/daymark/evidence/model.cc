@@ -1,4 +1,4 @@
-// daymark model sign|verify: signs and verifies all files of an AI model.
+// daymark evidence sign-model|verify: signs and verifies all files of an AI model.
 #include "common/commands.h"
 #include "evidence/model_trust.h"
 #include <fmt/format.h>
@@ -81,7 +81,8 @@ void add_sign(CLI::App& family, Session& session) {
       ->required();
   command->add_option("--out", options->bundle, "Signature bundle to write")->required();
   add_ignored_paths(*command, options->ignored, "Path to exclude from the signature; repeatable");
-  command->footer("Example: daymark model sign llama/ --key maker.pem --out llama/model.sig");
+  command->footer(
+      "Example: daymark evidence sign-model llama/ --key maker.pem --out llama/model.sig");
   session.on_run(*command, [options, &session] { return sign_folder(*options, session); });
 }
 
@@ -93,7 +94,8 @@ void add_verify_model(CLI::App& family, Session& session) {
   command->add_option("--bundle", options->bundle, "OpenSSF model signature (Sigstore bundle)")
       ->required();
   add_model_trust(*command, options->trust);
-  command->footer("Example: daymark model verify llama/ --bundle llama/model.sig --key maker.pub");
+  command->footer(
+      "Example: daymark verify model llama/ --model-signature llama/model.sig --signer maker.pub");
   session.on_run(*command, [options, &session] { return verify_folder(*options, session); });
 }
 

@@ -41,7 +41,7 @@ Outcome<Exit> set_authority_address(const std::string& asked, installation::Addr
   DAYMARK_TRY(const installation::AddressChange change,
               installation::change_address(directory, request));
   DAYMARK_TRY(const bool running, apply_and_wait(directory));
-  std::string command = "daymark up address " + change.url;
+  std::string command = "daymark fleet address " + change.url;
   if (!change.tls_pin.empty()) command += " --tls-pin " + change.tls_pin;
   if (change.verification == installation::Verification::system) command += " --tls-ca system";
   if (change.verification == installation::Verification::ca_file) command += " --tls-ca CA";
@@ -84,7 +84,7 @@ void add_up_address(CLI::App& up, Session& session) {
       "File of CA certificates, or system, to verify the authority with in place of its pin. On "
       "the authority's machine, this goes into new join tokens, and off returns to the pin");
   command->add_option("--dir", *directory, home_help);
-  command->footer("Example: daymark up address 192.0.2.7:7100");
+  command->footer("Example: daymark fleet address 192.0.2.7:7100");
   session.on_run(*command, [directory, request, &session] {
     return localised_outcome(session.language(),
                              set_authority_address(*directory, *request, session));
@@ -94,7 +94,7 @@ void add_up_address(CLI::App& up, Session& session) {
       "rotate-tls",
       "Replace the authority's TLS key. Hosts, mirrors and parties follow by themselves");
   rotate->add_option("--dir", *directory, home_help);
-  rotate->footer("Example: daymark up rotate-tls");
+  rotate->footer("Example: daymark fleet rotate-tls");
   session.on_run(*rotate, [directory, &session] {
     return localised_outcome(session.language(), rotate_tls(*directory, session));
   });

@@ -64,7 +64,9 @@ Exit show_waiting(const authority::AuthorityClient& server, const JoinRequests& 
   if (text.empty()) {
     text = "Nothing is waiting to join.\n";
   } else {
-    text += "Run `daymark admit NAME` to admit one, or `daymark admit --all` to admit all.\n";
+    text +=
+        "Run `daymark fleet admit NAME` to admit one, or `daymark fleet admit --all` to admit "
+        "all.\n";
   }
   if (!waiting.chips.empty()) {
     text += "Parties whose keys are on other machines sign for GPUs in `daymark inbox`.\n";
@@ -112,7 +114,7 @@ std::string uninvited_text(const std::vector<Helper>& uninvited) {
   std::string out;
   for (const Helper& one : uninvited) {
     out += fmt::format(
-        "{0} {1} was not invited by its join token. To admit it, run: daymark admit {1}\n",
+        "{0} {1} was not invited by its join token. To admit it, run: daymark fleet admit {1}\n",
         name_of(one.kind), one.name);
   }
   return out;
@@ -211,7 +213,7 @@ Outcome<Exit> decline(const authority::AuthorityClient& client, const JoinReques
     text += name + ": declined.";
     if (!credential.empty()) {
       text +=
-          fmt::format(" To block its machine, run: daymark authority revoke {} --dir {}/authority",
+          fmt::format(" To block its machine, run: daymark fleet revoke {} --data-dir {}/authority",
                       credential, home_folder());
     }
     text += "\n";
@@ -288,7 +290,7 @@ void add_admit(CLI::App& app, Session& session) {
           signer_help);
   add_authority_options(*command, options->authority,
                         "URL of the authority (default: the local installation's)");
-  command->footer("Example: daymark admit --all");
+  command->footer("Example: daymark fleet admit --all");
   session.on_run(*command, [options, &session] { return admit(*options, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark authority backup|check: copies an authority's directory, and verifies a copy.
+// daymark fleet backup|check: copies an authority's directory, and verifies a copy.
 #include "daymark/authority/storage/backup.h"
 
 #include <filesystem>
@@ -74,7 +74,7 @@ Outcome<Exit> run_backup(BackupOptions options, const Session& session) {
   }
   session.print(
       {{"backup", options.out}, {"with_keys", options.with_keys}},
-      fmt::format("{}: backup complete; verify it with `daymark authority check`\n{}", options.out,
+      fmt::format("{}: backup complete; verify it with `daymark verify backup`\n{}", options.out,
                   options.with_keys
                       ? "It contains secret keys. Keep it offline, or encrypt it."
                       : "It contains no keys. To survive the loss of this machine, also "
@@ -87,7 +87,7 @@ std::string comparison_text(std::uint64_t own, std::optional<std::uint64_t> cosi
   if (*cosigned <= own) return "It is up to date with the witnesses and mirrors.";
   return fmt::format(
       "It is behind the witnesses and mirrors, which have {} entries, so an authority cannot run "
-      "from it.\nRestore it with `daymark authority restore`, which fetches the rest.",
+      "from it.\nRestore it with `daymark fleet restore`, which fetches the rest.",
       *cosigned);
 }
 
@@ -127,7 +127,7 @@ void add_backup_check(CLI::App& family, Session& session) {
                       "Directory to check (default: the installation's authority)");
   command->add_option("--charter", options->charter,
                       "The fleet's charter file (default: the installation's)");
-  command->footer("Example: daymark authority check backups/monday --charter fleet.charter");
+  command->footer("Example: daymark verify backup backups/monday --charter fleet.charter");
   session.on_run(*command, [options, &session] { return run_backup_check(*options, session); });
 }
 
@@ -144,7 +144,7 @@ void add_backup(CLI::App& family, Session& session) {
   command->add_flag("--with-keys", options->with_keys,
                     "Also copy the installation's secret keys, credentials and settings, so that "
                     "it can be restored on a new machine");
-  command->footer("Example: daymark authority backup --out /mnt/backups/monday");
+  command->footer("Example: daymark fleet backup --out /mnt/backups/monday");
   session.on_run(*command, [options, &session] { return run_backup(*options, session); });
   add_backup_check(family, session);
 }

@@ -1,4 +1,4 @@
-// daymark authority grant|revoke|grants: manages the credentials for a fleet's server.
+// daymark fleet grant|revoke|grants: manages the credentials for a fleet's server.
 
 #include "common/home.h"
 #include "fleet/store.h"
@@ -114,7 +114,7 @@ void add_grant(CLI::App& family, Session& session) {
                       "host that uses it) or 'any'");
   command->add_option("--out", options->out, "File to write the credential to (mode 0600)")
       ->required();
-  command->footer("Example: daymark authority grant --dir auth --role auditor --out auditor.cred");
+  command->footer("Example: daymark fleet grant --data-dir auth --role auditor --out auditor.cred");
   session.on_run(*command, [options, &session] { return grant(*options, session); });
 }
 
@@ -125,15 +125,15 @@ void add_grants(CLI::App& family, Session& session) {
   auto place = std::make_shared<StoreOptions>();
   auto id = std::make_shared<std::string>();
   CLI::App* revoke_command = family.add_subcommand("revoke", "Revoke a credential immediately");
-  revoke_command->add_option("id", *id, "Credential ID, as listed by `daymark authority grants`")
+  revoke_command->add_option("id", *id, "Credential ID, as listed by `daymark fleet grants`")
       ->required();
   add_store_options(*revoke_command, place->folder, place->store);
-  revoke_command->footer("Example: daymark authority revoke 5c1f0a2b3c4d5e6f --dir auth");
+  revoke_command->footer("Example: daymark fleet revoke 5c1f0a2b3c4d5e6f --data-dir auth");
   session.on_run(*revoke_command, [place, id, &session] { return revoke(*place, *id, session); });
   CLI::App* list_command =
       family.add_subcommand("grants", "List the credentials that this authority has granted");
   add_store_options(*list_command, place->folder, place->store);
-  list_command->footer("Example: daymark authority grants --dir auth");
+  list_command->footer("Example: daymark fleet grants --data-dir auth");
   session.on_run(*list_command, [place, &session] { return list_grants(*place, session); });
 }
 

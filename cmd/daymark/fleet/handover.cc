@@ -73,8 +73,8 @@ void add_handover(CLI::App& up, Session& session) {
       ->expected(1, 2);
   add_key_change_options(*command, options->change);
   command->footer(
-      "Example: daymark up handover owner owner.pub owner-spare.pub\n"
-      "To hand over all parties at once, use `daymark up production`.");
+      "Example: daymark fleet handover owner owner.pub owner-spare.pub\n"
+      "To hand over all parties at once, use `daymark fleet production`.");
   session.on_run(*command, [options, &session] { return hand_party_over(*options, session); });
 }
 

@@ -176,7 +176,7 @@ class ProductionRun {
       document_["access"][std::string(party.name)] = out.root();
     }
     constexpr const char* signer =
-        "daymark signer run --key authority.key --rules ~/.daymark/rules.json";
+        "daymark service signer --key authority.key --rules ~/.daymark/rules.json";
     document_["signer_command"] = signer;
     const std::string options = remote_options_text(party_->client());
     const std::string login =
@@ -247,7 +247,7 @@ void add_up_production(CLI::App& up, Session& session) {
   add_geofence_options(*command, options->saved_charter, options->ends_fence);
   command->get_option("--check")->excludes("--save-charter");
   command->add_option("--dir", options->directory, home_help);
-  command->footer("Example: daymark up production --parties public-keys");
+  command->footer("Example: daymark fleet production --parties public-keys");
   session.on_run(*command, [options, &up, &session]() -> Outcome<Exit> {
     for (const char* const option : {"--parties", "--profile"}) {
       if (up.count(option) > 0)

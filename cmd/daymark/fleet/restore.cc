@@ -1,4 +1,4 @@
-// daymark authority restore|open: restores an authority from a backup and its mirrors.
+// daymark fleet restore|open: restores an authority from a backup and its mirrors.
 #include "daymark/authority/restore/restore.h"
 
 #include <filesystem>
@@ -68,7 +68,7 @@ Outcome<Exit> ask_a_party(const std::string& directory, const authority::LogEntr
   const std::string text = fmt::format(
       "Nothing was restored yet, because only a party can open {} of the entries that were logged "
       "after the backup.\nSend {} to a party, who runs:\n"
-      "  daymark authority open restore.sealed --key PARTY.key --out restore.opened\n"
+      "  daymark fleet open-entries restore.sealed --key PARTY.key --out restore.opened\n"
       "Then repeat this command with `--opened restore.opened`. If a party's key is on this "
       "machine, pass it with --key instead.",
       sealed.size(), file);
@@ -82,11 +82,11 @@ Outcome<Exit> ask_a_party(const std::string& directory, const authority::LogEntr
 std::vector<std::string> restore_advice(const authority::RestoreReport& report) {
   const authority::RecoveredRecords& records = report.records;
   std::vector<std::string> out{
-      "Credentials are as they were at the backup. List them with `daymark authority grants`, "
+      "Credentials are as they were at the backup. List them with `daymark fleet grants`, "
       "revoke again those revoked since, and grant again those granted since.",
       "Proposals, join requests, undecided denial cases, receipts and verdicts from after the "
       "backup are lost. Repeat the proposals and the cases. Before edition 3 of the charter, also "
-      "repeat any `daymark chip deny` or `daymark chip restore`."};
+      "repeat any `daymark gpu deny` or `daymark gpu restore`."};
   if (!report.new_chips.empty()) {
     out.push_back(fmt::format(
         "GPUs enrolled since the backup: {}. If a host joined since, its GPUs get no licence until "
@@ -112,10 +112,11 @@ std::vector<std::string> restore_advice(const authority::RestoreReport& report) 
         fmt::join(records.proven_later, ", ")));
   }
   if (!report.skipped.empty()) {
-    out.push_back(fmt::format(
-        "These witnesses or mirrors did not respond: {}. Replace them with `daymark admit NEW "
-        "--replace OLD`.",
-        sanitise(fmt::format("{}", fmt::join(report.skipped, ", ")))));
+    out.push_back(
+        fmt::format("These witnesses or mirrors did not respond: {}. Replace them with `daymark "
+                    "fleet admit NEW "
+                    "--replace OLD`.",
+                    sanitise(fmt::format("{}", fmt::join(report.skipped, ", ")))));
   }
   if (report.discarded_uncosigned) {
     out.emplace_back(
@@ -131,9 +132,9 @@ void print_restore(const authority::RestoreRequest& request, const authority::Re
   if (is_new_machine) {
     advice.push_back(fmt::format(
         "If the lost machine had GPUs, they get new chip IDs. After `daymark up`, run `daymark "
-        "chip reinstall {}` to admit those and release the old ones. If that machine had another "
+        "gpu reinstall {}` to admit those and release the old ones. If that machine had another "
         "host "
-        "name, use `daymark admit` and `daymark chip retire` instead.",
+        "name, use `daymark fleet admit` and `daymark gpu retire` instead.",
         installation::host_name()));
   }
   std::vector<std::string> chips;
@@ -224,14 +225,13 @@ void add_open_entries(CLI::App& family, Session& session) {
   auto options = std::make_shared<OpenEntriesOptions>();
   CLI::App* command = family.add_subcommand(
       "open", "As a party, open the sealed log entries that a restore of the authority needs");
-  command->add_option("file", options->file, "File written by `daymark authority restore`")
-      ->required();
+  command->add_option("file", options->file, "File written by `daymark fleet restore`")->required();
   command->add_option("--key", options->keys, "The party's secret key file (repeatable)")
       ->allow_extra_args(false)
       ->required();
   command->add_option("--out", options->out, "File to write")->required();
   command->footer(
-      "Example: daymark authority open restore.sealed --key owner.key --out restore.opened");
+      "Example: daymark fleet open-entries restore.sealed --key owner.key --out restore.opened");
   session.on_run(*command, [options, &session] { return run_open_entries(*options, session); });
 }
 
@@ -253,12 +253,13 @@ void add_restore(CLI::App& family, Session& session) {
   };
   add_list("--key", options->keys,
            "A party's secret key file, to open the orders logged after the backup (repeatable)");
-  add_list("--opened", options->opened, "File written by `daymark authority open` (repeatable)");
+  add_list("--opened", options->opened,
+           "File written by `daymark fleet open-entries` (repeatable)");
   add_list("--mirror", options->request.mirrors,
            "URL or directory of another mirror or witness to fetch from (repeatable)");
   command->add_flag("--skip-unreachable", options->request.skip_unreachable,
                     "Continue without witnesses and mirrors that are lost for good");
-  command->footer("Example: daymark authority restore /mnt/backups/monday");
+  command->footer("Example: daymark fleet restore /mnt/backups/monday");
   session.on_run(*command, [options, &session] { return run_restore(*options, session); });
   add_open_entries(family, session);
 }

@@ -73,10 +73,11 @@ void add_up_token(CLI::App& up, Session& session) {
       up.add_subcommand("token", "Create a token that lets other machines join this fleet");
   command->add_option("--dir", options->directory, home_help);
   command
-      ->add_option("--as", options->purpose,
-                   "Role to invite the machine as; `daymark admit --all` only approves witnesses, "
-                   "mirrors and beacons that were invited in that role. With services, a machine "
-                   "may run one of each")
+      ->add_option(
+          "--as", options->purpose,
+          "Role to invite the machine as; `daymark fleet admit --all` only approves witnesses, "
+          "mirrors and beacons that were invited in that role. With services, a machine "
+          "may run one of each")
       ->check(CLI::IsMember({"host", "witness", "mirror", "beacon", "services"}))
       ->capture_default_str();
   command->add_option("--hosts", options->machines, "Number of machines that the token admits")
@@ -87,7 +88,7 @@ void add_up_token(CLI::App& up, Session& session) {
   command->add_option("--store", options->store,
                       "The PostgreSQL database that the fleet has moved to, as "
                       "postgres://USER@HOST/NAME");
-  command->footer("Example: daymark up token --as witness");
+  command->footer("Example: daymark fleet token --as witness");
   session.on_run(*command, [options, &session] {
     return localised_outcome(session.language(), make_token(*options, session));
   });

@@ -60,9 +60,10 @@ Outcome<Exit> uninstall(const UninstallOptions& options, const Session& session)
   // The host service saves its last usage records when it stops.
   DAYMARK_TRY(const auto final_losses, installation::find_losses(directory));
   if (was_running && !final_losses.empty() && !options.discards_data) {
-    return refuse(errc::usage_wrong, {},
-                  "Daymark was stopped, and saved data that would be lost. Run `daymark uninstall` "
-                  "to list it.");
+    return refuse(
+        errc::usage_wrong, {},
+        "Daymark was stopped, and saved data that would be lost. Run `daymark fleet uninstall` "
+        "to list it.");
   }
   DAYMARK_TRY(const std::vector<std::string> kept, installation::remove_installation(directory));
   out["removed"] = true;
@@ -89,7 +90,7 @@ void add_uninstall(CLI::App& app, Session& session) {
                     "Confirm the removal. Without it, the command lists what would be lost");
   command->add_flag("--discard-data", options->discards_data,
                     "Also delete enrolled GPUs' state, usage records, secret keys and the log");
-  command->footer("Example: daymark uninstall --yes");
+  command->footer("Example: daymark fleet uninstall --yes");
   session.on_run(*command, [options, &session] { return uninstall(*options, session); });
 }
 

@@ -265,7 +265,7 @@ void add_watch(CLI::App& app, Session& session) {
                  "and 3 if the check is incomplete")
       ->excludes(metrics);
   command->add_option("--dir", options->directory, home_help);
-  command->footer("Example: daymark watch --webhook http://127.0.0.1:9093/api/v2/alerts");
+  command->footer("Example: daymark fleet watch --webhook http://127.0.0.1:9093/api/v2/alerts");
   session.on_run(*command, [options, &session] { return WatchRun(*options, session).run(); });
 }
 

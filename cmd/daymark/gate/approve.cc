@@ -64,8 +64,9 @@ void add_gate_approve(CLI::App& family, Session& session) {
   add_model_trust(*command, options->trust);
   command->footer(
       "Example: daymark gate approve ./train --out programs.cbor\n"
-      "Example: daymark gate approve ./serve --with-libraries --library /opt/venv --bundle "
-      "model.sig --key maker.pub --out programs.cbor");
+      "Example: daymark gate approve ./serve --with-libraries --library /opt/venv "
+      "--model-signature "
+      "model.sig --signer maker.pub --out programs.cbor");
   session.on_run(*command, [options, &session] { return approve(*options, session); });
 }
 

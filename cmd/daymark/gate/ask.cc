@@ -97,7 +97,7 @@ void add_gate_ask(CLI::App& family, Session& session) {
   command->footer(
       "Count GPUs as a scheduler does: each die or partition is one. They are converted to cards, "
       "which a licence counts.\n"
-      "Example: daymark gate ask --chips 16 --here 8");
+      "Example: daymark gate ask --job-size 16 --gpus 8");
   session.on_run(*command, [options, &session] { return check_job_request(*options, session); });
   CLI::App* levels =
       family.add_subcommand("levels", "Show what each gate enforces and how it can be bypassed");

@@ -1,4 +1,4 @@
-// Signed models for `gate run --model` and `gate approve --bundle`.
+// Signed models for `gate run --model` and `gate approve --model-signature`.
 #pragma once
 
 #include <memory>

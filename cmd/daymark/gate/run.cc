@@ -362,7 +362,8 @@ void add_gate_run(CLI::App& family, Session& session) {
   command->positionals_at_end();
   command->footer(
       "Example: daymark gate run --job llama-7b --gpus 4 -- ./train\n"
-      "Example: daymark gate run --model llama --bundle llama/model.sig --key maker.pub --programs "
+      "Example: daymark gate run --model llama --model-signature llama/model.sig --signer "
+      "maker.pub --programs "
       "programs.cbor -- server --model llama");
   session.on_run(*command, [options, &session] { return run(*options, session); });
 }

@@ -194,7 +194,7 @@ void add_gate_webhook(CLI::App& family, Session& session) {
   command->footer(
       "Examples:\n"
       "  daymark gate webhook --self-signed . daymark-gate.daymark.svc\n"
-      "  daymark gate webhook --listen 0.0.0.0:8443 --tls-certificate tls.crt --tls-key tls.key");
+      "  daymark gate webhook --listen 0.0.0.0:8443 --tls-cert tls.crt --tls-key tls.key");
   session.on_run(*command, [options, &session] { return serve_webhook(*options, session); });
   add_gate_kueue(family, session);
 }

@@ -101,7 +101,7 @@ Outcome<Exit> verify_tpm(const VerifyTpmOptions& options, const Session& session
 CLI::Option* add_tpm_trust(CLI::App& command, TpmTrust& trust) {
   CLI::Option* const enrolment =
       command.add_option("--tpm-document", trust.enrolment,
-                         "The maker's record of the TPM, from `daymark chip enroll`");
+                         "The maker's record of the TPM, from `daymark gpu enroll`");
   CLI::Option* const maker = command.add_option(
       "--maker", trust.maker, "Public key of the maker that signed the TPM record");
   enrolment->needs(maker);
@@ -148,7 +148,7 @@ void add_chip_attest(CLI::App& family, Session& session) {
   command->add_option("--tpm-submodule", options->tpm,
                       "Include evidence from the host's TPM as a submodule with this name");
   command->footer(
-      "Example: daymark chip attest --governor g.sock --nonce 5c1f… "
+      "Example: daymark gpu attest --governor g.sock --nonce 5c1f… "
       "--submodule nvidia-gpu-0=report.json --tpm-submodule tpm --out chip.eat");
   session.on_run(*command, [options, &session] { return attest(*options, session); });
 }
@@ -156,7 +156,7 @@ void add_chip_attest(CLI::App& family, Session& session) {
 void add_verify_tpm(CLI::App& family, Session& session) {
   auto options = std::make_shared<VerifyTpmOptions>();
   CLI::App* command = family.add_subcommand("tpm", "Verify an attestation that is bound to a TPM");
-  command->add_option("file", options->file, "Attestation file from `daymark chip attest`")
+  command->add_option("file", options->file, "Attestation file from `daymark gpu attest`")
       ->required();
   add_tpm_trust(*command, options->trust);
   command->add_option("--nonce", options->nonce, "Nonce that you sent, as 64 hexadecimal digits");

@@ -1,4 +1,4 @@
-// daymark chip attest, daymark verify tpm: requests and verifies attestations that are bound to a
+// daymark gpu attest, daymark verify tpm: requests and verifies attestations that are bound to a
 // TPM.
 #pragma once
 

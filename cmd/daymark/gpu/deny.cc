@@ -1,4 +1,4 @@
-// daymark chip deny|restore: denies one GPU its licence on the grounds of a finding, and ends that.
+// daymark gpu deny|restore: denies one GPU its licence on the grounds of a finding, and ends that.
 #include "common/arguments.h"
 #include "common/forecast_text.h"
 #include "common/home.h"
@@ -63,25 +63,25 @@ std::vector<CaseStep> next_case_steps(const client::CaseView& one,
                                       const authority::ChipDetails& details, bool is_in_batch,
                                       PartyConnection& party) {
   const std::string chip = to_hex(one.stored.chip.view());
-  const std::string command = fmt::format("daymark chip deny {} --case {} {}", chip, to_hex(one.id),
+  const std::string command = fmt::format("daymark gpu deny {} --case {} {}", chip, to_hex(one.id),
                                           remote_options_text(party.client()));
   if (one.stored.state == CaseState::denied && details.denial_period) {
     return {{fmt::format("The denial stops the GPU from {} until {}. To end it sooner, the parties "
                          "that may sign a resume order run:",
                          to_rfc3339(details.denial_period->from),
                          to_rfc3339(details.denial_period->until)),
-             "daymark chip restore " + chip}};
+             "daymark gpu restore " + chip}};
   }
   if (one.stored.state == CaseState::denied) {
     return {{fmt::format("{} The GPU keeps its current licence until that ends. To end the denial, "
                          "the operator runs:",
                          is_in_batch ? "The latest batch of licences contains the denial."
                                      : "The denial goes into the next batch of licences."),
-             "daymark chip restore " + chip}};
+             "daymark gpu restore " + chip}};
   }
   if (one.stored.state == CaseState::superseded) {
     return {{"The GPU is licensed again. To deny it under the new charter, open a new case:",
-             fmt::format("daymark chip deny {} --rule TEXT --evidence FILE", chip)}};
+             fmt::format("daymark gpu deny {} --rule TEXT --evidence FILE", chip)}};
   }
   const std::string signers = one.needed.empty() ? one.signed_by : one.needed;
   const CaseStep sign{fmt::format("These parties must sign: {}. Each of them runs:", signers),
@@ -279,7 +279,7 @@ void add_chip_restore(CLI::App& family, Session& session) {
   add_case_key_option(*command, options->keys);
   add_authority_options(*command, options->authority);
   command->footer(
-      "Example: daymark chip restore node7/gpu0\n"
+      "Example: daymark gpu restore node7/gpu0\n"
       "From edition 3 of the charter, ending a denial needs the signatures of a resume order.");
   session.on_run(*command, [options, &session] { return restore_chip(*options, session); });
 }
@@ -321,7 +321,7 @@ void add_chip_deny(CLI::App& family, Session& session) {
   session.add_yes_option(*command);
   add_authority_options(*command, options->authority);
   command->footer(
-      "Example: daymark chip deny node7/gpu0 --rule 'The GPU left its site.' --evidence "
+      "Example: daymark gpu deny node7/gpu0 --rule 'The GPU left its site.' --evidence "
       "verdict.json");
   session.on_run(*command, [options, &session] { return deny_chip(*options, session); });
   add_chip_restore(family, session);

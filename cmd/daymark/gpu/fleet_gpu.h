@@ -1,4 +1,4 @@
-// What `daymark why` prints about a GPU on another host, from the authority's record of it.
+// What `daymark gpu why` prints about a GPU on another host, from the authority's record of it.
 #pragma once
 
 #include "status/gpu_view.h"

@@ -1,4 +1,4 @@
-// daymark chip enroll|emergency|list, and the parent of the other commands for the fleet's GPUs.
+// daymark gpu enroll|emergency|list, and the parent of the other commands for the fleet's GPUs.
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
@@ -121,7 +121,7 @@ void add_chip_list(CLI::App& family, Session& session) {
   CLI::App* command = family.add_subcommand("list", "List the fleet's GPUs");
   command->add_option("--host", options->host, "List only the GPUs of this host");
   add_authority_options(*command, options->authority);
-  command->footer("Example: daymark chip list --host node7");
+  command->footer("Example: daymark gpu list --host node7");
   session.on_run(*command, [options, &session] { return list_chips(*options, session); });
 }
 
@@ -156,7 +156,7 @@ void add_chip(CLI::App& app, Session& session) {
   command->add_option("--tpm-document", options->tpm_document,
                       "Verify the host's TPM by credential activation, and write the maker's "
                       "signed record of it to this file");
-  command->footer("Example: daymark chip enroll --governor g.sock --authority URL …");
+  command->footer("Example: daymark gpu enroll --governor g.sock --authority URL …");
   session.on_run(*command, [options, &session] { return enroll(*options, session); });
 
   auto granted = std::make_shared<EmergencyOptions>();
@@ -168,8 +168,8 @@ void add_chip(CLI::App& app, Session& session) {
   more->add_option("--for", granted->lasting, "Running time to grant, for example 2h")->required();
   more->add_option("--text", granted->text, "Reason, which is recorded with the grant")->required();
   more->footer(
-      "Example: daymark chip emergency --governor g.sock --key owner.key --for 2h "
-      "--text 'the log is down'");
+      "Example: daymark gpu emergency --governor g.sock --key owner.key --for 2h "
+      "--reason 'the log is down'");
   session.on_run(*more, [granted, &session] { return emergency(*granted, session); });
 
   add_chip_list(*family, session);

@@ -1,4 +1,5 @@
-// daymark maker ca|certify: creates a maker's root certificate, and certifies a chip's identity.
+// daymark gpu maker ca|certify: creates a maker's root certificate, and certifies a chip's
+// identity.
 #include "common/commands.h"
 #include "gpu/firmware/install.h"
 #include <fmt/format.h>
@@ -58,7 +59,9 @@ Outcome<Exit> certify(const MakerOptions& options, const Session& session) {
 }
 
 void add_key(CLI::App& command, MakerOptions& options) {
-  command.add_option("--key", options.key, "The maker's secret key file, from `daymark keygen`")
+  command
+      .add_option("--key", options.key,
+                  "The maker's secret key file, from `daymark charter keygen`")
       ->required();
   command.add_option("--out", options.out, "Certificate file to write (PEM)")->required();
 }
@@ -73,7 +76,7 @@ void add_maker(CLI::App& app, Session& session) {
   add_key(*ca, *rooting);
   ca->add_option("--name", rooting->name,
                  "Name to put in the certificate (default: the key's name)");
-  ca->footer("Example: daymark maker ca --key keys/maker.key --out maker-ca.pem");
+  ca->footer("Example: daymark gpu maker ca --key keys/maker.key --out maker-ca.pem");
   session.on_run(*ca, [rooting, &session] { return make_root(*rooting, session); });
 
   auto certifying = std::make_shared<MakerOptions>();
@@ -82,7 +85,8 @@ void add_maker(CLI::App& app, Session& session) {
   chip->add_option("--ca", certifying->root, "The maker's root certificate (PEM)")->required();
   chip->add_option("--governor", certifying->socket, "Path of the governor's socket")->required();
   chip->footer(
-      "Example: daymark maker certify --key maker.key --ca maker-ca.pem --governor g.sock "
+      "Example: daymark gpu maker certify --key maker.key --maker-root maker-ca.pem --governor "
+      "g.sock "
       "--out chip.pem");
   session.on_run(*chip, [certifying, &session] { return certify(*certifying, session); });
 }

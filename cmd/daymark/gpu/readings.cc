@@ -234,7 +234,7 @@ void add_host_show(CLI::App& family, Session& session) {
   CLI::App* command = family.add_subcommand(
       "show", "Show each GPU's model, peak, links and load, as reported by its driver");
   command->add_option("--dir", *directory, home_help);
-  command->footer("Example: daymark host show --json");
+  command->footer("Example: daymark gpu readings --json");
   session.on_run(*command, [directory, &session] { return show_host(*directory, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark host release-driver and resume-driver: let go of the GPU driver for a reset or an
+// daymark gpu release-driver and resume-driver: let go of the GPU driver for a reset or an
 // upgrade.
 #include "common/arguments.h"
 #include "common/home.h"
@@ -64,13 +64,13 @@ void add_host_release_driver(CLI::App& family, Session& session) {
           "--for", options->length,
           "Time after which metering resumes, at most 24h. It is recorded as a gap in usage")
       ->capture_default_str();
-  release->footer("Example: daymark host release-driver --for 30m");
+  release->footer("Example: daymark gpu release-driver --for 30m");
   session.on_run(*release, [options, &session] { return run_release_driver(*options, session); });
 
   CLI::App* resume =
-      family.add_subcommand("resume-driver", "End `host release-driver` early and resume metering");
+      family.add_subcommand("resume-driver", "End `gpu release-driver` early and resume metering");
   resume->add_option("--dir", options->directory, home_help);
-  resume->footer("Example: daymark host resume-driver");
+  resume->footer("Example: daymark gpu resume-driver");
   session.on_run(*resume, [options, &session] { return run_resume_driver(*options, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark chip retire|replace|reinstall: releases GPUs, and admits those that take their place.
+// daymark gpu retire|replace|reinstall: releases GPUs, and admits those that take their place.
 #include <algorithm>
 
 #include "common/home.h"
@@ -87,8 +87,8 @@ std::string retirement_text(const client::RetirementPlan& plan,
   for (const authority::ChipEntry& one : plan.untouched) {
     const bool waits = one.state == authority::Membership::waiting;
     out += fmt::format("GPU {} is unchanged. {}\n", client::describe_chip(one),
-                       waits ? "Admit or decline it with `daymark admit`."
-                             : "If it is no longer in use, run `daymark chip retire`.");
+                       waits ? "Admit or decline it with `daymark fleet admit`."
+                             : "If it is no longer in use, run `daymark gpu retire`.");
   }
   for (const std::string& credential : result.credentials) {
     out += fmt::format(
@@ -178,7 +178,7 @@ void add_chip_retire(CLI::App& family, Session& session) {
       retire->add_option("chips", options->chips, std::string("Each GPU's ") + chip_help);
   retire->add_option("--host", options->host, "Release this host's GPUs and revoke its credential")
       ->excludes(chips);
-  retire->footer("Example: daymark chip retire node7/gpu0");
+  retire->footer("Example: daymark gpu retire node7/gpu0");
   add_retirement_options(*retire, options, retirement_plan, session);
 
   CLI::App* replace =
@@ -190,14 +190,14 @@ void add_chip_retire(CLI::App& family, Session& session) {
       ->required();
   replace->add_option("new", options->new_chip, std::string("The new GPU's ") + chip_help)
       ->required();
-  replace->footer("Example: daymark chip replace node7/gpu0 node7/gpu8");
+  replace->footer("Example: daymark gpu replace node7/gpu0 node7/gpu8");
   add_retirement_options(*replace, options, replacement_plan, session);
 
   CLI::App* reinstall = family.add_subcommand(
       "reinstall", "Admit the new chip IDs of a reinstalled host and release its old ones");
   reinstall->add_option("host", options->host, "Name of the host, which has joined again")
       ->required();
-  reinstall->footer("Example: daymark chip reinstall node7");
+  reinstall->footer("Example: daymark gpu reinstall node7");
   add_retirement_options(*reinstall, options, reinstallation_plan, session);
 }
 

@@ -48,7 +48,7 @@ Outcome<Exit> sign_return(ReturnOptions options, const Session& session) {
        {"successor", options.record.successor},
        {"signer", checked.signer()}},
       fmt::format(
-          "{}: signed by {}. To add it to the inventory, run `daymark fleet import {} --apply`.\n",
+          "{}: signed by {}. To add it to the inventory, run `daymark audit import {} --apply`.\n",
           options.file, checked.signer(), options.file));
   return Exit::success;
 }
@@ -72,7 +72,7 @@ void add_fleet_return(CLI::App& family, Session& session) {
   command->add_option("--charter", options->charter, "Charter file (default: the installation's)");
   command->add_option("--out", options->file, "Record file to write")->required();
   command->footer(
-      "Example: daymark fleet return 1653922012345 --successor 1653922099999 --reference 'RMA "
+      "Example: daymark gpu return 1653922012345 --successor 1653922099999 --reference 'RMA "
       "4711' "
       "--key owner.key --out gpu3.returned");
   session.on_run(*command, [options, &session] { return sign_return(*options, session); });

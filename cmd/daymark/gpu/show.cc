@@ -1,4 +1,4 @@
-// daymark chip show: prints a GPU's record and each of its orders with its proof.
+// daymark gpu show: prints a GPU's record and each of its orders with its proof.
 #include "common/authority_access.h"
 #include "common/home.h"
 #include <fmt/format.h>
@@ -90,7 +90,7 @@ void add_chip_show(CLI::App& family, Session& session) {
                       "the authority reports)");
   command->add_option("--proofs", options->proofs,
                       "Directory to save the log entries and their proofs in");
-  command->footer("Example: daymark chip show node7/gpu0 --authority URL --charter fleet.charter");
+  command->footer("Example: daymark gpu show node7/gpu0 --authority URL --charter fleet.charter");
   session.on_run(*command, [options, &session] { return show_chip(*options, session); });
 }
 

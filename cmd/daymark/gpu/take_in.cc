@@ -1,4 +1,4 @@
-// daymark chip take-in: accepts a GPU that another fleet has transferred to this one.
+// daymark gpu take-in: accepts a GPU that another fleet has transferred to this one.
 #include "common/authority_access.h"
 #include "common/home.h"
 #include <fmt/format.h>
@@ -41,7 +41,7 @@ void add_chip_take_in(CLI::App& family, Session& session) {
   command->add_option(
       "--charter", options->charter,
       "The former fleet's charter at the time of the transfer, if it has been amended since");
-  command->footer("Example: daymark chip take-in ID --from OLD_URL --authority URL");
+  command->footer("Example: daymark gpu take-in ID --former-authority OLD_URL --authority URL");
   session.on_run(*command, [options, &session] { return take_in(*options, session); });
 }
 

@@ -178,7 +178,7 @@ void add_why(CLI::App& app, Session& session) {
                       "Path of the governor's socket (default: from the local installation)");
   add_authority_options(*command, asked->authority,
                         "URL of the authority, to look up orders and the GPUs of other hosts");
-  command->footer("Example: daymark why gpu0");
+  command->footer("Example: daymark gpu why gpu0");
   session.on_run(*command, [asked, &session] {
     return localised_outcome(session.language(), why(*asked, session));
   });

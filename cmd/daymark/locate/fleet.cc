@@ -41,7 +41,7 @@ Outcome<std::vector<locate::Observation>> FleetReader::observe_all() const {
   };
   Outcome<void> read = client::each_gpu_receipts(server_, take);
   if (!read && read.error().detail.contains(sentence(errc::authority_role_denied)))
-    read.error().detail += " A joined host can locate its own GPUs with `daymark locate --chip`.";
+    read.error().detail += " A joined host can locate its own GPUs with `daymark locate --gpu`.";
   DAYMARK_CHECK(read);
   return out;
 }

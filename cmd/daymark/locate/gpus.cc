@@ -1,4 +1,4 @@
-// daymark locate --chip|--all|--bundle|--record|--results: says where GPUs are.
+// daymark locate --gpu|--all|--bundle|--record|--results: says where GPUs are.
 #include <algorithm>
 
 #include "common/arguments.h"

@@ -130,7 +130,7 @@ void add_locate(CLI::App& app, Session& session) {
   command->footer(
       "Exits with status 1 if a location is unknown, too old or untrusted, or if the check does "
       "not hold.\n"
-      "Example: daymark locate --chip gpu0 --not-country CN --svg map.svg");
+      "Example: daymark locate --gpu gpu0 --not-country CN --svg map.svg");
   add_locate_respond(*command, session);
   add_locate_probe(*command, session);
   add_locate_evaluate(*command, session);

@@ -46,7 +46,7 @@ void add_locate_reach(CLI::App& locate, Session& session) {
                       "CSV file of locations to compare, with the columns id,lat,lon,city,country");
   command->add_option("--borders", options->borders, "File of country borders");
   command->footer(
-      "Example: daymark locate reach --from 24.8104,113.5976 --ms 10,5,3 --locations "
+      "Example: daymark locate reach --location 24.8104,113.5976 --ms 10,5,3 --locations "
       "data/rtt/places-shaoguan.csv");
   session.on_run(*command, [options, &session] { return show_reach(*options, session); });
 }

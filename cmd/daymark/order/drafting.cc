@@ -61,7 +61,7 @@ Outcome<client::FirmwareRelease> parse_firmware_options(const DraftOptions& opti
   if (options.attestations.size() != 2) {
     return refuse(errc::usage_wrong, "--attestation",
                   "A firmware order needs two attestations from different parties that built the "
-                  "image. Create them with `daymark firmware attest`.");
+                  "image. Create them with `daymark gpu firmware attest`.");
   }
   client::FirmwareRelease out{{}, options.version, options.commit, {}};
   DAYMARK_TRY(out.image, image_digest(options));

@@ -1,4 +1,4 @@
-// daymark fence compile|plan: turns a zone into limits on round-trip times, and plans beacon
+// daymark order fence compile|plan: turns a zone into limits on round-trip times, and plans beacon
 // locations.
 #include "daymark/locate/fence.h"
 
@@ -86,7 +86,7 @@ Outcome<void> read_fleet(const FenceOptions& options, const Session& session, Fe
   const std::vector<std::string> unmeasured = locate::set_fleet_sites(gpus, task);
   if (task.sites.empty()) {
     return refuse(errc::locate_unmeasured, "--fleet",
-                  "`daymark locate --chip NAME` says why no beacon has measured a GPU");
+                  "`daymark locate --gpu NAME` says why no beacon has measured a GPU");
   }
   if (!unmeasured.empty()) {
     session.log(fmt::format(
@@ -362,7 +362,7 @@ void add_fence(CLI::App& app, Session& session) {
   command->footer(
       "Exits with status 1 and writes no --out file if honest GPUs would fail the geofence too "
       "often.\n"
-      "Example: daymark fence compile --fleet --not-country CN --out fence.json");
+      "Example: daymark order fence compile --fleet --not-country CN --out fence.json");
   command->callback([compiled, &session] {
     require_zone_and_sites(*compiled);
     if (!compiled->fleet && compiled->charter.empty() && compiled->beacons.empty())
@@ -374,7 +374,7 @@ void add_fence(CLI::App& app, Session& session) {
   add_common_options(*command, planned);
   command->add_option("--cost", planned->cost, "Cost of one beacon")->capture_default_str();
   command->footer(
-      "Example: daymark fence plan --country DE --sites s.csv --beacons b.csv --cost 20000");
+      "Example: daymark order fence plan --country DE --sites s.csv --beacons b.csv --cost 20000");
   command->callback([planned, &session] {
     require_zone_and_sites(*planned);
     session.run([&] { return plan(*planned, session); });

@@ -1,4 +1,5 @@
-// daymark finding draft|answer|sign|submit|show: findings, the only grounds for denying a licence.
+// daymark order finding draft|answer|sign|submit|show: findings, the only grounds for denying a
+// licence.
 #include "daymark/order/finding.h"
 
 #include "common/arguments.h"
@@ -240,7 +241,8 @@ void add_finding_draft(CLI::App& family, Session& session) {
       ->capture_default_str();
   command->add_option("--out", options->file, "Notice file to write")->required();
   command->footer(
-      "Example: daymark finding draft --charter c.charter --chip 5c… --code fence.left --rule 'The "
+      "Example: daymark order finding draft --charter c.charter --gpu 5c… --code fence.left --rule "
+      "'The "
       "GPU left its geofence.' --verdict v.json --out n.finding");
   session.on_run(*command, [options, &session] { return draft_finding(*options, session); });
 }
@@ -261,7 +263,8 @@ void add_finding_sign(CLI::App& family, Session& session) {
       ->capture_default_str();
   options->charter.add_to(*command);
   session.add_yes_option(*command);
-  command->footer("Example: daymark finding sign n.finding --key maker.key --charter c.charter");
+  command->footer(
+      "Example: daymark order finding sign n.finding --key maker.key --charter c.charter");
   session.on_run(*command, [options, &session] { return sign_one(*options, session); });
 }
 
@@ -282,14 +285,14 @@ void add_finding(CLI::App& app, Session& session) {
       ->required()
       ->expected(1);
   answer->add_option("--text", answered->text, "Text of the owner's answer")->required();
-  answer->footer("Example: daymark finding answer n.finding --key owner.key --text '…'");
+  answer->footer("Example: daymark order finding answer n.finding --key owner.key --text '…'");
   session.on_run(*answer, [answered, &session] { return answer_finding(*answered, session); });
 
   auto submitted = std::make_shared<FindingOptions>();
   CLI::App* submit = family->add_subcommand("submit", "Submit a signed finding to the log");
   submit->add_option("file", submitted->file, "Finding file")->required();
   add_authority_options(*submit, submitted->charter.authority);
-  submit->footer("Example: daymark finding submit n.finding --authority URL");
+  submit->footer("Example: daymark order finding submit n.finding --authority URL");
   session.on_run(*submit, [submitted, &session] { return submit_finding(*submitted, session); });
 
   auto shown = std::make_shared<FindingOptions>();
@@ -297,7 +300,7 @@ void add_finding(CLI::App& app, Session& session) {
   show->add_option("file", shown->file, "Finding file, or the hash of a logged finding")
       ->required();
   shown->charter.add_to(*show);
-  show->footer("Example: daymark finding show 4f… --authority URL");
+  show->footer("Example: daymark order finding show 4f… --authority URL");
   session.on_run(*show, [shown, &session] { return show_finding(*shown, session); });
 }
 

@@ -321,9 +321,10 @@ void add_firmware_options(CLI::App& command, DraftOptions& options) {
                      "Version number, which must increase with every image (firmware orders)");
   command.add_option("--commit", options.commit,
                      "Source commit that the image was built from (firmware orders)");
-  command.add_option("--attestation", options.attestations,
-                     "Build attestation from `daymark firmware attest`. Give two, from different "
-                     "parties (firmware orders)");
+  command.add_option(
+      "--attestation", options.attestations,
+      "Build attestation from `daymark gpu firmware attest`. Give two, from different "
+      "parties (firmware orders)");
 }
 
 /// Adds --out and its alternative, and runs the command.
@@ -409,7 +410,7 @@ void add_draft(CLI::App& family, Session& session) {
   add_end_fence_option(*command, options->ends_fence);
   add_draft_destination(*command, options, session);
   command->footer(
-      "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --chip 5c… "
+      "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --gpu 5c… "
       "--for 12h --reason 'export review' --out s.order");
 }
 

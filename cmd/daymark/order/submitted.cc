@@ -86,7 +86,7 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   if (!submitted && submitted.error().error.code == errc::authority_not_found) {
     return refuse(errc::authority_not_found, options.order,
                   "no submitted suspension has this hash; a proposal must pass before you can "
-                  "appeal, and to contest a denial, run `daymark chip restore GPU`");
+                  "appeal, and to contest a denial, run `daymark gpu restore GPU`");
   }
   DAYMARK_TRY(const std::string answer, std::move(submitted));
   DAYMARK_TRY(const nlohmann::json said, about(parse_json(answer), "authority"));
@@ -97,7 +97,7 @@ Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
   const std::string effect =
       is_over
           ? "this suspension has already ended or been replaced; to see what applies now, run "
-            "`daymark why GPU`"
+            "`daymark gpu why GPU`"
           : "unless the suspension is confirmed, it ends no later than " + said.value("term", "");
   session.print_text(answer, fmt::format("appeal {}: {}", said.value("hash", ""), effect));
   return Exit::success;

@@ -227,7 +227,7 @@ void add_agent(CLI::App& app, Session& session) {
                    "Interval between the agent's cycles, in milliseconds of real time")
       ->capture_default_str();
   add_meter_options(*command, *options)->needs(serial);
-  command->footer("Example: daymark agent run --governor g.sock --authority URL");
+  command->footer("Example: daymark service agent --governor g.sock --authority URL");
   session.on_run(*command, [options, &session] { return run_agent(*options, session); });
 }
 

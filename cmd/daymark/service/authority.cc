@@ -1,4 +1,4 @@
-// daymark authority serve|pin|move: runs a fleet's server and manages its store.
+// daymark service authority|pin|move: runs a fleet's server and manages its store.
 #include <charconv>
 
 #include "common/arguments.h"
@@ -181,7 +181,8 @@ void add_serve(CLI::App& family, Session& session) {
   add_other_authority(*command, *leader, "follow",
                       "URL of another authority of the same fleet, whose orders this one copies");
   command->footer(
-      "Example: daymark authority serve --dir auth --charter fleet.charter --log-key log.key");
+      "Example: daymark service authority --data-dir auth --charter fleet.charter --log-key "
+      "log.key");
   session.on_run(*command, [options, leader, every, size, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
     DAYMARK_CHECK(check_advertised(*options));
@@ -211,7 +212,7 @@ void add_pin(CLI::App& family, Session& session) {
   CLI::App* command = family.add_subcommand(
       "pin", "Print the pin (public key hash) of a server certificate, for --tls-pin");
   command->add_option("certificate", *file, "Certificate file (PEM)")->required();
-  command->footer("Example: daymark authority pin tls.pem");
+  command->footer("Example: daymark fleet pin tls.pem");
   session.on_run(*command, [file, &session] { return print_pin(*file, session); });
 }
 
@@ -245,7 +246,7 @@ void add_move(CLI::App& family, Session& session) {
       ->required();
   command->footer(
       "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
-      "Example: daymark authority move --from auth --to postgres://daymark@db1,db2/fleet");
+      "Example: daymark fleet move --from-store auth --to-store postgres://daymark@db1,db2/fleet");
   session.on_run(*command, [from, to, &session] { return move_store(*from, *to, session); });
 }
 

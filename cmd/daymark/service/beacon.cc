@@ -1,4 +1,4 @@
-// daymark beacon serve|relay: runs a beacon, or a relay that adds delay for simulations.
+// daymark service beacon|relay: runs a beacon, or a relay that adds delay for simulations.
 #include <algorithm>
 #include <cmath>
 
@@ -126,7 +126,7 @@ void add_beacon(CLI::App& app, Session& session) {
   command->add_option("--metrics", options->beacon.metrics_file,
                       "Write metrics to this file (*.prom) for the Prometheus textfile collector");
   add_mesh_options(*command, options->mesh);
-  command->footer("Example: daymark beacon serve --key b1.key --location 1.35,103.82");
+  command->footer("Example: daymark service beacon --key b1.key --location 1.35,103.82");
   session.on_run(*command, [options, &session] { return serve(*options, session); });
 
   auto pairs = std::make_shared<std::string>();
@@ -137,7 +137,7 @@ void add_beacon(CLI::App& app, Session& session) {
           "pairs", *pairs,
           "JSON file with a list of objects that have the fields listen, target and rtt_ms")
       ->required();
-  delays->footer("Example: daymark beacon relay pairs.json");
+  delays->footer("Example: daymark simulate distance pairs.json");
   session.on_run(*delays, [pairs] { return relay(*pairs); });
 }
 

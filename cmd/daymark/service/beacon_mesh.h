@@ -1,4 +1,4 @@
-// The options with which `daymark beacon serve` measures its peers and publishes their receipts.
+// The options with which `daymark service beacon` measures its peers and publishes their receipts.
 #pragma once
 
 #include <memory>

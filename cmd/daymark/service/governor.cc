@@ -1,4 +1,4 @@
-// daymark governor run|reseal: runs one GPU's governor, and manages its TPM-sealed key.
+// daymark service governor|reseal: runs one GPU's governor, and manages its TPM-sealed key.
 #include <chrono>
 #include <utility>
 
@@ -71,7 +71,7 @@ Outcome<Exit> run_governor(GovernorRunOptions options, const Session& session) {
              static_cast<unsigned>(process.level()));
   if (!tpm.empty()) {
     fmt::print(
-        "governor: before you update dbx, shim or the Secure Boot keys, run `daymark governor "
+        "governor: before you update dbx, shim or the Secure Boot keys, run `daymark gpu "
         "reseal --governor {}`. Otherwise the key can't be unsealed after the reboot.\n",
         options.governor.socket);
   }
@@ -120,7 +120,7 @@ void add_reseal(CLI::App& family, Session& session) {
       ->required();
   command->add_option("--spare", options->spare,
                       "Write a recovery file that can unseal the key after an unplanned update");
-  command->footer("Example: daymark governor reseal --governor g.sock && fwupdmgr update");
+  command->footer("Example: daymark gpu reseal --governor g.sock && fwupdmgr update");
   session.on_run(*command, [options, &session] { return reseal(*options, session); });
 }
 
@@ -162,7 +162,8 @@ void add_governor(CLI::App& app, Session& session) {
       ->add_option("--tpm-counter", options->governor.counter_index,
                    "TPM NV index of the counter, which is created at the first start")
       ->capture_default_str();
-  command->footer("Example: daymark governor run --dir g --socket g.sock --maker maker.pub");
+  command->footer(
+      "Example: daymark service governor --data-dir g --socket g.sock --maker maker.pub");
   session.on_run(*command, [options, &session] { return run_governor(*options, session); });
   add_reseal(*family, session);
 }

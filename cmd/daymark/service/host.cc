@@ -1,4 +1,4 @@
-// daymark host: commands for this machine's GPUs. `host run` governs and meters them in one
+// daymark host: commands for this machine's GPUs. `service host` governs and meters them in one
 // service.
 #include <filesystem>
 
@@ -38,7 +38,7 @@ struct HostRunOptions {
   HostStocktakeOptions stocktake;
 };
 
-/// Saves --peak-tera-ops in the installation, where `status` and `host show` read it.
+/// Saves --peak-tera-ops in the installation, where `status` and `gpu readings` read it.
 Outcome<GpuPeaks> remembered_peaks(const installation::Directory& directory,
                                    const std::string& given) {
   DAYMARK_TRY(auto saved, installation::with_saved_options(directory, {}));
@@ -145,7 +145,7 @@ void add_host(CLI::App& app, Session& session) {
       ->add_option("--site,--hall", options->stocktake.hall,
                    "Name of the site where this machine is installed, for stocktakes")
       ->envname("DAYMARK_HALL");
-  command->footer("Example: daymark host run --metrics 127.0.0.1:9400");
+  command->footer("Example: daymark service host --metrics 127.0.0.1:9400");
   session.on_run(*command, [options, &session] { return run_host(*options, session); });
   add_host_show(*family, session);
   add_host_release_driver(*family, session);

@@ -1,4 +1,4 @@
-// Answers stocktake challenges in the background of `daymark host run`.
+// Answers stocktake challenges in the background of `daymark service host`.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ namespace daymark::cli {
 struct HostStocktakeOptions {
   std::string folder;        ///< The directory to watch. If it is empty, nothing is answered.
   std::string hall;          ///< This host's site. May be empty.
-  std::string log;           ///< The log file of `daymark stocktake answer`.
+  std::string log;           ///< The log file of `daymark audit answer`.
   std::string installation;  ///< Challenges wait while its driver is released.
 };
 

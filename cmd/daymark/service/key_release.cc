@@ -1,4 +1,5 @@
-// daymark seal serve: answers requests of hosts over HTTP, as `seal release` answers files.
+// daymark gate seal serve: answers requests of hosts over HTTP, as `gate seal release` answers
+// files.
 #include "gate/seal/shared.h"
 #include <fmt/format.h>
 
@@ -66,8 +67,9 @@ void add_seal_serve(CLI::App& family, Session& session) {
   auto options = std::make_shared<ServeReleaseOptions>();
   net::HttpServerOptions& http = options->http;
   CLI::App* command = family.add_subcommand(
-      "serve", "Answer key requests over HTTP, with the same checks as `daymark seal release`");
-  command->add_option("--key", options->key, "Key file written by `daymark seal`")->required();
+      "serve",
+      "Answer key requests over HTTP, with the same checks as `daymark gate seal release`");
+  command->add_option("--key", options->key, "Key file written by `daymark gate seal`")->required();
   command->add_option("--policy", options->policy,
                       "Policy file to use instead of the one that the data was sealed with");
   command->add_option("--port", http.port, "Port")->required();
@@ -85,9 +87,10 @@ void add_seal_serve(CLI::App& family, Session& session) {
                     "Allow a non-loopback address without TLS; anyone on the network path can then "
                     "read credentials");
   command->footer(
-      "Example: daymark seal serve --key data.key --port 7443 --address 192.0.2.1 --allow-public\n"
+      "Example: daymark service key-release --data-key data.key --port 7443 --address 192.0.2.1 "
+      "--allow-public\n"
       "  --tls-cert tls.pem --tls-key tls.key\n"
-      "Then, on the host: daymark unseal data.sealed --owner https://192.0.2.1:7443 "
+      "Then, on the host: daymark gate unseal data.sealed --owner https://192.0.2.1:7443 "
       "--owner-credential hosts.credential --out data");
   session.on_run(*command, [options, &session] { return serve_releases(*options, session); });
 }

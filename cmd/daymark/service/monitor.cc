@@ -170,8 +170,8 @@ void add_log_monitor(CLI::App& family, Session& session) {
                     "Check once, and exit with status 1 if there is an alert");
   command->add_option("--every", options->every, "Interval between checks")->capture_default_str();
   command->footer(
-      "Example: daymark log monitor --charter fleet.charter --dir watch --key owner.key "
-      "--log-url http://127.0.0.1:7100 --chip 5c1f… --once --json");
+      "Example: daymark service monitor --charter fleet.charter --data-dir watch --key owner.key "
+      "--log-url http://127.0.0.1:7100 --gpu 5c1f… --once --json");
   session.on_run(*command, [options, &session] { return run_monitor(*options, session); });
 }
 

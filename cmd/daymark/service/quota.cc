@@ -1,5 +1,5 @@
-// daymark pod serve and daymark pod use: run the cluster quota service, and select one for this
-// machine.
+// daymark service quota and daymark allocation use: run the cluster quota service, and select one
+// for this machine.
 #include <filesystem>
 
 #include "common/home.h"
@@ -69,8 +69,8 @@ void add_quota_serve(CLI::App& family, Session& session) {
                  "the credentials")
       ->needs(port);
   command->footer(
-      "Example: daymark pod serve\n"
-      "Then run `daymark pod use SOCKET-OR-URL` on each host, so that its gates query the "
+      "Example: daymark service quota\n"
+      "Then run `daymark allocation use SOCKET-OR-URL` on each host, so that its gates query the "
       "service.");
   session.on_run(*command, [options, &session] { return serve_quota(*options, session); });
 }
@@ -103,10 +103,11 @@ void add_quota_use(CLI::App& family, Session& session) {
                       "File of CA certificates to trust for HTTPS");
   command->add_option(
       "--tls-pin", settings->trust.pin,
-      "SHA-256 of the server's public key for HTTPS, as printed by `daymark authority pin`");
+      "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet pin`");
   command->add_flag("--insecure-cleartext", settings->insecure_cleartext,
                     "Allow sending the credential to another machine without TLS");
-  command->footer("Example: daymark pod use https://head:7443 --credential node7.credential");
+  command->footer(
+      "Example: daymark allocation use https://head:7443 --credential node7.credential");
   session.on_run(*command, [settings, &session] { return use_quota_service(*settings, session); });
 }
 

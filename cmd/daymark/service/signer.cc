@@ -104,7 +104,7 @@ void add_signer(CLI::App& app, Session& session) {
       ->add_option("--poll-ms", options->poll_ms,
                    "Interval between checks for a new batch, in milliseconds of real time")
       ->capture_default_str();
-  command->footer("Example: daymark signer run --key regulator-a.key --rules rules.json");
+  command->footer("Example: daymark service signer --key regulator-a.key --rules rules.json");
   session.on_run(*command, [options, &session] { return run_signer(*options, session); });
 }
 

@@ -86,7 +86,7 @@ void add_witness(CLI::App& app, Session& session) {
   command->add_option("--tls-ca", options->trust.ca_file,
                       "CA certificates to trust for an https --log-url");
   command->add_option("--tls-pin", options->trust.pin,
-                      "Key pin for an https --log-url, from `daymark authority pin`");
+                      "Key pin for an https --log-url, from `daymark fleet pin`");
   command
       ->add_option("--port", options->witness.server.port,
                    "Port to listen on; 0 chooses a free one")
@@ -95,7 +95,8 @@ void add_witness(CLI::App& app, Session& session) {
       ->capture_default_str();
   command->add_flag("--allow-public", options->witness.server.allow_public,
                     "Allow an address other than loopback");
-  command->footer("Example: daymark witness serve --key w1.key --dir w1 --log 'log.example+…'");
+  command->footer(
+      "Example: daymark service witness --key w1.key --data-dir w1 --log 'log.example+…'");
   session.on_run(*command, [options, &session] { return serve_witness(*options, session); });
 }
 

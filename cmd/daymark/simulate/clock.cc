@@ -1,4 +1,5 @@
-// daymark clock advance: moves a simulated clock, and waits until the services have caught up.
+// daymark simulate clock advance: moves a simulated clock, and waits until the services have caught
+// up.
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "simulate/clock_phrases.h"
@@ -66,7 +67,7 @@ void add_clock(CLI::App& app, Session& session) {
                       "(default: all at once)");
   command->add_option("--timeout", options->timeout, "Real time to wait for each step")
       ->capture_default_str();
-  command->footer("Example: daymark clock advance 30d --step 1d --clock-file clock");
+  command->footer("Example: daymark simulate clock advance 30d --step 1d --clock-file clock");
   session.on_run(*command, [options, &session] { return run_advance(*options, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark twin cluster-limit: what a limit on the size of a cluster costs a training run.
+// daymark simulate cluster-limit: what a limit on the size of a cluster costs a training run.
 #include "common/answer_printer.h"
 #include "common/data_files.h"
 #include "simulate/step.h"
@@ -75,7 +75,7 @@ void add_cluster_limit(CLI::App& family, Session& session) {
   add_joined_options(*command, *options);
   add_svg_option(*command, options->svg);
   command->footer(
-      "Example: daymark twin cluster-limit --chip h100-sxm --licensed 8192 --model 405b "
+      "Example: daymark simulate cluster-limit --gpu-model h100-sxm --licensed 8192 --model 405b "
       "--training-tokens 15.6T --licences 2 --link-gbit-per-s 100");
   session.on_run(*command, [options, &session] { return answer_cluster_limit(*options, session); });
 }

@@ -1,4 +1,4 @@
-// daymark twin collective: estimates the time of a collective operation.
+// daymark simulate collective: estimates the time of a collective operation.
 #include "daymark/model/collective/collective.h"
 
 #include "common/answer_printer.h"
@@ -203,7 +203,8 @@ void add_twin_collective(CLI::App& family, Session& session) {
   command->add_option("--catalog", options->catalog, "Directory of the hardware catalogue");
   add_svg_option(*command, options->svg);
   command->footer(
-      "Example: daymark twin collective --system cm384 --ranks 384 --op all-reduce --bytes 1GiB");
+      "Example: daymark simulate collective --system cm384 --ranks 384 --op all-reduce --bytes "
+      "1GiB");
   session.on_run(*command, [options, &session] { return run_twin_collective(*options, session); });
 }
 

@@ -75,7 +75,7 @@ void add_conformance(CLI::App& app, Session& session) {
                    "Test vector files in their upstream format; for tlog, nvidia, switch, rim, "
                    "ocsp, spdm and tpm, directories of such files")
       ->required();
-  command->footer("Example: daymark conformance ed25519 ed25519_test.json");
+  command->footer("Example: daymark simulate conformance ed25519 ed25519_test.json");
   session.on_run(*command, [options, &session] { return conformance(*options, session); });
 }
 

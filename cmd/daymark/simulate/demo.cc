@@ -15,7 +15,7 @@ void add_demo(CLI::App& app, Session& session) {
       ->capture_default_str();
   command->add_option("--out", options->out, "Directory for the report and the proof")
       ->capture_default_str();
-  command->footer("Example: daymark demo --supernode --out supernode");
+  command->footer("Example: daymark simulate supernode --supernode --out supernode");
   session.on_run(*command, [options, &session] { return run_supernode(*options, session); });
   add_verify_supernode(*app.get_subcommand("verify"), session);
 }

@@ -1,4 +1,4 @@
-// daymark twin fleet: a whole fleet over days, with the real governor.
+// daymark simulate fleet: a whole fleet over days, with the real governor.
 #include <algorithm>
 #include <cmath>
 
@@ -60,10 +60,10 @@ Outcome<twin::TwinPlan> fleet_plan(TwinFleetOptions& options, const Session& ses
 /// The command that repeats this simulation, without `--only`.
 std::string replay_of(const TwinFleetOptions& options, const twin::TwinPlan& plan) {
   if (!options.plan_file.empty()) {
-    return fmt::format("daymark twin fleet --plan '{}'", options.plan_file);
+    return fmt::format("daymark simulate fleet --plan '{}'", options.plan_file);
   }
   std::string out = fmt::format(
-      "daymark twin fleet --seed {} --chips {} --days {} --renewal {} --validity {} --grace {}",
+      "daymark simulate fleet --seed {} --gpus {} --days {} --renewal {} --validity {} --grace {}",
       plan.seed, plan.chips, options.days, options.timing.renewal, options.timing.validity,
       options.timing.grace);
   if (!options.issuing_stops.empty()) out += " --issuing-stops " + options.issuing_stops;
@@ -133,7 +133,7 @@ void add_twin_fleet(CLI::App& family, Session& session) {
   command->footer(
       "The rates of failure, theft and cheating are assumptions, listed in "
       "docs/design/simulation.md. The exit status is 1 if a guarantee was violated.\n"
-      "Example: daymark twin fleet --chips 10000 --seed 7 --svg load.svg");
+      "Example: daymark simulate fleet --gpus 10000 --seed 7 --svg load.svg");
   session.on_run(*command, [options, &session] { return run_fleet(*options, session); });
 }
 

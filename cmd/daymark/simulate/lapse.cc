@@ -115,7 +115,8 @@ void add_fleet_timing(CLI::App& family, Session& session) {
   command->add_option("--svg", options->svg_file,
                       "Write a chart of the share of GPUs still running to this SVG file");
   command->footer(
-      "Example: daymark fleet timing --renewal 6h --validity 24h --grace 48h --availability 0.9999 "
+      "Example: daymark simulate timing --renewal 6h --validity 24h --grace 48h --availability "
+      "0.9999 "
       "--outage 1h");
   session.on_run(*command, [options, &session] { return timing(*options, session); });
 }

@@ -1,4 +1,4 @@
-// daymark twin licence: checks whether a request complies with a licence.
+// daymark simulate licence: checks whether a request complies with a licence.
 #include <array>
 
 #include "common/answer_printer.h"
@@ -100,8 +100,9 @@ void add_twin_licence(CLI::App& family, Session& session) {
   command->add_option("--catalog", options->folder, "Directory of the hardware catalogue");
   add_svg_option(*command, options->svg);
   command->footer(
-      std::string("Example: daymark twin licence --chip H20 --chips 384 --hours 720 --max-chips "
-                  "512 --max-tpp 1e6 --on 2024-06-01\n") +
+      std::string(
+          "Example: daymark simulate licence --gpu-model H20 --gpus 384 --hours 720 --max-gpus "
+          "512 --max-tpp 1e6 --as-of 2024-06-01\n") +
       rules_notice);
   session.on_run(*command, [options, &session] { return judge_licence(*options, session); });
 }

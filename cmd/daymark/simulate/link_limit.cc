@@ -1,4 +1,4 @@
-// daymark twin link-limit: what a limit on the links between accelerators costs a job.
+// daymark simulate link-limit: what a limit on the links between accelerators costs a job.
 #include "common/answer_printer.h"
 #include "simulate/step.h"
 
@@ -46,7 +46,7 @@ void add_link_limit(CLI::App& family, Session& session) {
                       "Limit on what a GPU can send to other servers or supernodes, in GB/s");
   add_svg_option(*command, options->svg);
   command->footer(
-      "Example: daymark twin link-limit --system hgx-h100 --chips 512 --model 70b --tp 8 "
+      "Example: daymark simulate link-limit --system hgx-h100 --gpus 512 --model 70b --tp 8 "
       "--scale-up-gb-per-s 200");
   session.on_run(*command, [options, &session] { return answer_link_limit(*options, session); });
 }

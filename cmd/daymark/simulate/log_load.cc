@@ -97,7 +97,8 @@ void add_log_bench(CLI::App& family, Session& session) {
       ->check(CLI::Range(1.0, 1e6))
       ->capture_default_str();
   command->add_option("--witness", options->witnesses, "URL of a witness of this log");
-  command->footer("Example: daymark log bench --dir scratch --key bench.key --for 5s --json");
+  command->footer(
+      "Example: daymark simulate log-load --data-dir scratch --key bench.key --for 5s --json");
   session.on_run(*command, [options, &session] { return run_bench(*options, session); });
 }
 

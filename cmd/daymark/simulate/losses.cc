@@ -1,4 +1,4 @@
-// daymark twin diversion|alarms|used: detection of diverted GPUs and undeclared compute.
+// daymark simulate diversion|alarms|used: detection of diverted GPUs and undeclared compute.
 #include "common/arguments.h"
 #include "common/chip_peak.h"
 #include "common/data_files.h"
@@ -58,8 +58,8 @@ void add_diversion(CLI::App& family, Session& session) {
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer(
-      "Examples: daymark twin diversion --chips 384 --diverted 1\n"
-      "          daymark twin diversion --detection 0.6 --challenged 0.1 --renewal 24h");
+      "Examples: daymark simulate diversion --gpus 384 --diverted 1\n"
+      "          daymark simulate diversion --detection 0.6 --challenged 0.1 --renewal 24h");
   session.on_run(*command, [options, &session] { return run_twin_diversion(*options, session); });
 }
 
@@ -114,7 +114,7 @@ void add_alarms(CLI::App& family, Session& session) {
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer(
-      "Example: daymark twin alarms --renewal 1h --loss 0.01 --misses 3 --diversions 10");
+      "Example: daymark simulate alarms --renewal 1h --loss 0.01 --misses 3 --diversions 10");
   session.on_run(*command, [options, &session] { return run_twin_alarms(*options, session); });
 }
 
@@ -177,7 +177,7 @@ void add_used(CLI::App& family, Session& session) {
   command->footer(
       "The exit status is 1 if the declaration is more than was possible, or less than telemetry "
       "counted.\n"
-      "Example: daymark twin used --chip h20-sxm --chips 384 --time 30d --declared 1e23");
+      "Example: daymark simulate used --gpu-model h20-sxm --gpus 384 --time 30d --declared 1e23");
   session.on_run(*command, [options, &session] { return run_twin_used(*options, session); });
 }
 

@@ -13,7 +13,8 @@ void add_report(CLI::App& app, Session& session) {
       app.add_subcommand("report", "Render a story file as a self-contained HTML report");
   command->add_option("story", *story, "Story file in JSON (see docs/spec/reports.md)")->required();
   command->add_option("--out", *out, "HTML file to write")->required();
-  command->footer("Example: daymark report out/demo/story.json --out out/demo/report.html");
+  command->footer(
+      "Example: daymark simulate report out/demo/story.json --out out/demo/report.html");
   session.on_run(*command, [story, out, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(const std::string text, read_text(*story));
     DAYMARK_TRY(const report::Story parsed, report::parse_story(text, *story));

@@ -53,7 +53,8 @@ void add_step(CLI::App& family, Session& session) {
   add_machine_options(*command, options->machine);
   add_training_options(*command, *options);
   command->footer(
-      "Example: daymark twin step --system hgx-h100 --chips 512 --model 70b --tokens 16M --tp 8");
+      "Example: daymark simulate step --system hgx-h100 --gpus 512 --model 70b --tokens 16M --tp "
+      "8");
   session.on_run(*command, [options, &session] { return print_step(*options, session); });
 }
 
@@ -81,7 +82,7 @@ void add_model_server(CLI::App& family, Session& session) {
   command->add_option("--memory-share", work.memory_share, "Fraction of memory bandwidth reached");
   command->add_option("--compute-share", work.compute_share, "Fraction of peak compute reached");
   command->footer(
-      "Example: daymark twin serve --system cm384 --chips 160 --model deepseek-v3 --format int8 "
+      "Example: daymark simulate serve --system cm384 --gpus 160 --model deepseek-v3 --format int8 "
       "--requests 96");
   session.on_run(*command, [options, &session] { return print_serving(*options, session); });
 }

@@ -1,4 +1,4 @@
-// daymark twin step|serve: training and inference estimates, and the options that the limit
+// daymark simulate step|serve: training and inference estimates, and the options that the limit
 // commands share with them.
 #pragma once
 

@@ -127,7 +127,8 @@ void add_verify_supernode(CLI::App& verification, Session& session) {
   auto trust = std::make_shared<std::string>();
   CLI::App* command = verification.add_subcommand(
       "supernode", "Verify a supernode proof, including every GPU and every allocation");
-  command->add_option("file", *file, "Proof file written by `daymark demo`")->required();
+  command->add_option("file", *file, "Proof file written by `daymark simulate supernode`")
+      ->required();
   command->add_option("--trust", *trust, "Fingerprint of the charter that you trust");
   command->footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
   session.on_run(*command,

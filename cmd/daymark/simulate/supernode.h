@@ -1,4 +1,4 @@
-// The implementation of `daymark demo` and `daymark verify supernode`.
+// The implementation of `daymark simulate supernode` and `daymark verify supernode`.
 #pragma once
 
 #include <string>

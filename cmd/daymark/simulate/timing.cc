@@ -1,4 +1,4 @@
-// daymark twin load|recovery|stop|grace: estimates for licence renewals and outages.
+// daymark simulate load|recovery|stop|grace: estimates for licence renewals and outages.
 #include "common/arguments.h"
 #include "simulate/timing_fleet.h"
 
@@ -46,7 +46,7 @@ void add_load(CLI::App& family, Session& session) {
   command->add_option("--probes", inputs.probes, "Packets sent to each beacon")
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
-  command->footer("Example: daymark twin load --chips 1500000 --renewal 24h");
+  command->footer("Example: daymark simulate load --gpus 1500000 --renewal 24h");
   session.on_run(*command, [options, &session] { return run_twin_load(*options, session); });
 }
 
@@ -77,7 +77,8 @@ void add_recovery(CLI::App& family, Session& session) {
   add_timing_options(*command, options->timing);
   add_drawing_options(*command, options->common.drawing);
   command->footer(
-      "Example: daymark twin recovery --chips 1500000 --renewal 24h --outage 12h --capacity 100");
+      "Example: daymark simulate recovery --gpus 1500000 --renewal 24h --outage 12h --capacity "
+      "100");
   session.on_run(*command, [options, &session] { return run_twin_recovery(*options, session); });
 }
 
@@ -105,7 +106,7 @@ void add_stop(CLI::App& family, Session& session) {
       ->capture_default_str();
   add_drawing_options(*command, options->common.drawing);
   command->footer(
-      "Example: daymark twin stop --renewal 6h --validity 24h --grace 48h --svg stop.svg");
+      "Example: daymark simulate stop --renewal 6h --validity 24h --grace 48h --svg stop.svg");
   session.on_run(*command, [options, &session] { return run_twin_stop(*options, session); });
 }
 
@@ -167,8 +168,8 @@ void add_grace(CLI::App& family, Session& session) {
   add_signer_options(*command, *options);
   add_drawing_options(*command, options->drawing);
   command->footer(
-      "Examples: daymark twin grace --availability 0.99 --outage 8h\n"
-      "          daymark twin grace --signers 5 --needed 3 --signer-availability 0.99");
+      "Examples: daymark simulate grace --availability 0.99 --outage 8h\n"
+      "          daymark simulate grace --signers 5 --needed 3 --signer-availability 0.99");
   session.on_run(*command, [options, &session] { return run_twin_grace(*options, session); });
 }
 

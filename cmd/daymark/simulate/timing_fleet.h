@@ -1,5 +1,5 @@
-// Options that several `daymark twin` commands share: the fleet size, the licence timing, the seed
-// and the chart.
+// Options that several `daymark simulate` commands share: the fleet size, the licence timing, the
+// seed and the chart.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Finds and queries one GPU of this machine, for `daymark status` and `daymark why`.
+// Finds and queries one GPU of this machine, for `daymark status` and `daymark gpu why`.
 #pragma once
 
 #include <string>

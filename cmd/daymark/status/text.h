@@ -1,4 +1,4 @@
-// The text that `daymark status` and `daymark why` print about one GPU.
+// The text that `daymark status` and `daymark gpu why` print about one GPU.
 #pragma once
 
 #include <string>

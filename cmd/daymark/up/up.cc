@@ -307,9 +307,9 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
       "--parties", setup.parties,
       "Directory with the parties' public keys: owner.pub, maker.pub, regulator.pub and "
       "authority.pub (first start only; default: generate all keys on this machine)");
-  CLI::Option* join = command.add_option(
-      "--join", setup.join,
-      "Join an existing fleet with this token from `daymark up token`, or a file that contains it");
+  CLI::Option* join = command.add_option("--join", setup.join,
+                                         "Join an existing fleet with this token from `daymark "
+                                         "fleet token`, or a file that contains it");
   add_charter_options(command, setup);
   command
       .add_option("--as", setup.role,

@@ -73,7 +73,7 @@ void add_usage_classify(CLI::App& family, Session& session) {
                                             "other computing or none (not a proof)");
   command
       ->add_option("file", options->file,
-                   "Telemetry file, in any format that `daymark usage account` reads")
+                   "Telemetry file, in any format that `daymark usage telemetry` reads")
       ->required();
   command
       ->add_option(
@@ -97,7 +97,8 @@ void add_usage_learn(CLI::App& family, Session& session) {
                    "Directory that contains the telemetry files named in the table")
       ->capture_default_str();
   command->add_option("--out", options->out, "Model file to write");
-  command->footer("Example: daymark usage learn runs.csv --telemetry recordings --out model.json");
+  command->footer(
+      "Example: daymark usage learn runs.csv --telemetry-dir recordings --out model.json");
   session.on_run(*command, [options, &session] { return learn(*options, session); });
 }
 

@@ -123,7 +123,8 @@ void add_usage_collect(CLI::App& family, Session& session) {
       std::string("The owner's ") + signer_help + " (default: the local installation's)");
   CLI::Option* recipient = command->add_option(
       "--recipient", options->recipient,
-      "Encrypt the names of jobs, users and accounts to this public key from `daymark keygen` "
+      "Encrypt the names of jobs, users and accounts to this public key from `daymark charter "
+      "keygen` "
       "(default: client/usage.key in the local installation, which is generated if necessary)");
   command->add_flag("--off", options->off, "Stop sending usage. What has been collected stays")
       ->excludes(recipient);

@@ -46,7 +46,7 @@ Outcome<std::vector<usage::FleetGpu>> reported_gpus(const FleetReportOptions& op
     const auto found = std::ranges::find(all, id, &usage::FleetGpu::id);
     if (found == all.end()) {
       return refuse(errc::usage_wrong, "--chip",
-                    text + " is not enrolled in this fleet. See `daymark chip list`.");
+                    text + " is not enrolled in this fleet. See `daymark gpu list`.");
     }
     out.push_back(*found);
   }

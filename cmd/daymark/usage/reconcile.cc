@@ -97,7 +97,7 @@ Outcome<std::map<std::string, std::string>> slurm_names_of_hosts(
     if (sign == std::string::npos || sign + 1 == text.size() ||
         std::ranges::count(gpus, host, &usage::FleetGpu::host) == 0) {
       return refuse(errc::usage_wrong, "--node",
-                    "With proofs, write HOST=NAME for a host in `daymark chip list`, not " + text);
+                    "With proofs, write HOST=NAME for a host in `daymark gpu list`, not " + text);
     }
     out[host] = text.substr(sign + 1);
   }

@@ -157,7 +157,7 @@ void add_usage_report(CLI::App& family, Session& session) {
   add_label_options(*command, options->labels);
   command->add_option("--sign", options->proof,
                       "Write the records and the GPUs' signatures to this file. Anyone can then "
-                      "verify the report with `daymark usage check`");
+                      "verify the report with `daymark verify usage`");
   command->footer(
       "Example: daymark usage report --month 2026-12 --by account,user --csv december.csv "
       "--html december.html --sign december.proof");

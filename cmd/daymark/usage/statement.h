@@ -1,4 +1,4 @@
-// What `daymark usage statement` and `daymark usage check` share.
+// What `daymark usage statement` and `daymark verify usage` share.
 #pragma once
 
 #include <optional>

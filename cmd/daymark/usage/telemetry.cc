@@ -96,7 +96,8 @@ void add_account(CLI::App& family, Session& session) {
       ->capture_default_str();
   options->telemetry.add_to(*command);
   command->footer(
-      "Example: daymark usage account data/telemetry/h100_nanogpt_baseline.csv --chip h100-sxm");
+      "Example: daymark usage telemetry data/telemetry/h100_nanogpt_baseline.csv --gpu-model "
+      "h100-sxm");
   session.on_run(*command, [options, peak, &session] {
     options->names_peak = peak->count() > 0;
     return account(*options, session);

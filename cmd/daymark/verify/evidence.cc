@@ -1,4 +1,4 @@
-// daymark evidence verify|explain: verifies and decodes attestation evidence offline.
+// daymark verify evidence|explain: verifies and decodes attestation evidence offline.
 #include "audit/firmware.h"
 #include "common/arguments.h"
 #include "common/commands.h"
@@ -372,7 +372,7 @@ void add_verify(CLI::App& family, Session& session) {
                  "Veraison's releases")
       ->needs(ear);
   command->footer(
-      "Example: daymark evidence verify report.hex --chain chain.pem --rim driver.xml "
+      "Example: daymark verify evidence report.hex --chain chain.pem --rim driver.xml "
       "--rim vbios.xml --as-of 2025-08-21T12:00:00Z");
   session.on_run(*command, [command, options, &session] {
     options->empty_option = find_empty_option(*command);

@@ -1,4 +1,4 @@
-// The part of `evidence verify` that handles the quotes of Ascend NPUs.
+// The part of `verify evidence` that handles the quotes of Ascend NPUs.
 #pragma once
 
 #include "daymark/evidence/ascend/verify_quote.h"

@@ -1,4 +1,4 @@
-// Options of `daymark evidence verify` for a governor's attestation with its submodules, and
+// Options of `daymark verify evidence` for a governor's attestation with its submodules, and
 // `daymark evidence nonce`.
 #pragma once
 

@@ -1,4 +1,4 @@
-// The options of `daymark evidence verify` for TPM statements and host descriptions.
+// The options of `daymark verify evidence` for TPM statements and host descriptions.
 #pragma once
 
 #include <string>

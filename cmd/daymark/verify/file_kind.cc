@@ -34,10 +34,10 @@ struct Member {
 const std::vector<Beginning>& beginnings() {
   static const FileKind opening{"a decryption key", "it can't be used for signing", {}};
   static const FileKind credential{"a credential", "use it with --credential", {}};
-  static const FileKind proof{"a log inclusion proof", "see daymark log verify", {}};
+  static const FileKind proof{"a log inclusion proof", "see daymark verify log-proof", {}};
   static const FileKind chain{"a certificate chain", "use it with --chain", {}};
   static const FileKind statement{
-      "the proof of a usage statement", "see daymark usage check", {"usage", "check"}};
+      "the proof of a usage statement", "see daymark verify usage", {"usage", "check"}};
   static const std::vector<Beginning> all{{billing::proof_magic, statement},
                                           {"daymark-opening-key", opening},
                                           {"daymark-credential-", credential},
@@ -51,7 +51,8 @@ const std::vector<Member>& members() {
       "the source of a charter", "create the charter from it with daymark charter new", {}, true};
   static const FileKind terms{
       "a licence terms file", "use it with daymark order draft license", {}, true};
-  static const FileKind rules{"a signer's rules file", "use it with daymark signer run", {}, true};
+  static const FileKind rules{
+      "a signer's rules file", "use it with daymark service signer", {}, true};
   static const std::vector<Member> all{
       {"parties", charter}, {"validity_s", terms}, {"validity", rules}};
   return all;
@@ -106,7 +107,7 @@ const FileKind* kind_of_file(const std::string& path) {
   }
   if (const FileKind* const found = kind_of_binary(bytes_of(text))) return found;
   static const FileKind evidence{
-      "device evidence", "see daymark evidence verify", {"evidence", "verify"}};
+      "device evidence", "see daymark verify evidence", {"evidence", "verify"}};
   // The parser accepts any JSON array, and refuses its items one by one.
   const bool is_other_array = trim(text).starts_with('[') && !text.contains("\"evidence\"") &&
                               !text.contains("\"certificate\"");

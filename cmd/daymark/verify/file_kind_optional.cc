@@ -16,10 +16,10 @@ namespace {
 
 const FileKind* kind_of_stocktake(ByteView content) {
   static const FileKind record{
-      "the record of a stocktake", "see daymark stocktake judge", {"stocktake", "judge"}};
-  static const FileKind challenge{"a stocktake's challenge", "see daymark stocktake answer", {}};
-  static const FileKind answer{"an answer to a stocktake", "see daymark stocktake judge", {}};
-  static const FileKind list{"an auditor's list", "use it with daymark stocktake judge --list", {}};
+      "the record of a stocktake", "see daymark audit compare", {"stocktake", "judge"}};
+  static const FileKind challenge{"a stocktake's challenge", "see daymark audit answer", {}};
+  static const FileKind answer{"an answer to a stocktake", "see daymark audit compare", {}};
+  static const FileKind list{"an auditor's list", "use it with daymark audit compare --list", {}};
   if (stocktake::is_record_file(content)) return &record;
   // These must parse completely, so that a damaged file is not reported as the wrong kind.
   if (stocktake::parse_challenge(content)) return &challenge;
@@ -28,10 +28,12 @@ const FileKind* kind_of_stocktake(ByteView content) {
 }
 
 const FileKind* kind_of_sealing(ByteView content) {
-  static const FileKind data{"sealed data", "see daymark unseal", {}};
-  static const FileKind key{"the key of sealed data", "use it with daymark seal release --key", {}};
-  static const FileKind request{"a request for sealed data", "see daymark seal release", {}};
-  static const FileKind grant{"a grant of sealed data", "use it with daymark unseal --grant", {}};
+  static const FileKind data{"sealed data", "see daymark gate unseal", {}};
+  static const FileKind key{
+      "the key of sealed data", "use it with daymark gate seal release --data-key", {}};
+  static const FileKind request{"a request for sealed data", "see daymark gate seal release", {}};
+  static const FileKind grant{
+      "a grant of sealed data", "use it with daymark gate unseal --grant", {}};
   static const FileKind log{
       "a log of releases", "see daymark verify releases", {"verify", "releases"}};
   if (sealing::parse_header(content)) return &data;
@@ -47,7 +49,7 @@ const FileKind* kind_of_optional_file(ByteView content) {
   static const FileKind egress{
       "a record of outbound traffic", "see daymark verify egress", {"verify", "egress"}};
   static const FileKind pods{
-      "a log of cluster allocations", "see daymark verify pods", {"verify", "pods"}};
+      "a log of cluster allocations", "see daymark verify allocations", {"verify", "pods"}};
   static const FileKind supernode{
       "a supernode proof", "see daymark verify supernode", {"verify", "supernode"}};
   if (supernode::is_proof_file(content)) return &supernode;

@@ -1,4 +1,4 @@
-// daymark usage check, for the proof of a statement.
+// daymark verify usage, for the proof of a statement.
 #include "usage/statement.h"
 
 #include <filesystem>

@@ -166,7 +166,7 @@ void add_usage_check(CLI::App& family, Session& session) {
   command->footer(
       "The exit status is 1 if the proof is refused, and 3 if it is only consistent or its "
       "statement is incomplete.\n"
-      "Example: daymark usage check usage-2027-03.proof --trust 9f2c…");
+      "Example: daymark verify usage usage-2027-03.proof --trust 9f2c…");
   session.on_run(*command, [options, &session] { return check_proof(*options, session); });
 }
 

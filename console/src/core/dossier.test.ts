@@ -24,7 +24,7 @@ test("dossier: module and program agree on NVIDIA's reports and reference values
   cpSync(source('data/evidence/nvidia'), folder.path, { recursive: true });
   assert.match(
     remadeDossier(folder, '--form cac-h20 --as-of 2025-08-21T12:00:00Z'),
-    /daymark evidence verify h100-550.90.07\/report.hex .*--rim/,
+    /daymark verify evidence h100-550.90.07\/report.hex .*--rim/,
   );
 });
 
@@ -43,6 +43,6 @@ test('dossier: module and program agree on a signed model, and on a key that sig
   folder.write('own.json', JSON.stringify({ ...form, clauses }));
   assert.match(
     remadeDossier(folder, '--form own.json --trust other.pub --trust signer.pub'),
-    /daymark model verify MODEL --bundle model.sig --key signer.pub/,
+    /daymark verify model MODEL --model-signature model.sig --signer signer.pub/,
   );
 });

@@ -14,7 +14,7 @@ export interface VirtualMachine {
   quote: { file: string; verdict: EvidenceVerdict };
 }
 
-/** The members of `daymark evidence verify --json` that the page shows. */
+/** The members of `daymark verify evidence --json` that the page shows. */
 export interface EvidenceJson {
   verdict: EvidenceVerdict;
   answer?: {

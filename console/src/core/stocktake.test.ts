@@ -80,7 +80,7 @@ class Audit extends AuditFolder {
     if (!isRecord) flags.push(`--as-of ${new Date(Math.min(now, this.windowEnd)).toISOString()}`);
     const judged = () => this.judge([...names].reverse(), all, now, countries);
     const json = this.run(
-      `stocktake judge ${[...names].sort().join(' ')} ${flags.join(' ')} --record p.record --page p.html --auditor <i> --tolerance 40`,
+      `audit compare ${[...names].sort().join(' ')} ${flags.join(' ')} --save-record p.record --html p.html --auditor <i> --tolerance 40`,
     );
     const name = errorOf(json);
     if (name) {
@@ -173,7 +173,7 @@ test('stocktake: module and program read inventory files alike', () => {
   for (const [content, expected, option, value = ''] of cases) {
     audit.write('gpus.in', content);
     const json = audit.run(
-      `stocktake new --list gpus.in --out p.challenge --replace ${option ? `--${option} ${value}` : ''}`,
+      `audit new --list gpus.in --out p.challenge --overwrite ${option ? `--${option} ${value}` : ''}`,
     );
     const given = (name: string) => (option === name ? [value] : []);
     const reading: Reading = [
@@ -250,7 +250,7 @@ test('stocktake: module and program agree on hosts, TPMs, GPUs, beacons and reco
   await audit.serve(
     t,
     program,
-    `beacon serve --key north.key --location 41,113 --listen ${address} --batch-ms 0`,
+    `service beacon --key north.key --location 41,113 --listen ${address} --batch-ms 0`,
   );
   await startTpm(t, audit);
 

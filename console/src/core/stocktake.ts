@@ -3,7 +3,7 @@ import type { Bytes } from '../base/bytes';
 
 export type NamedFile = [name: string, content: Bytes];
 export type FileKind = 'challenge' | 'list' | 'answer' | 'record';
-/** The options of `daymark stocktake judge` that name a file. */
+/** The options of `daymark audit compare` that name a file. */
 export const fileOptions = [
   'before',
   'tpm-key',

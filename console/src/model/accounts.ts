@@ -6,7 +6,7 @@ import { Verifier } from '../core/verifier';
 import { say } from '../words/language';
 import type { Api } from './api';
 
-/** Returns the key that decrypts, in hexadecimal, from a file of `daymark keygen`. */
+/** Returns the key that decrypts, in hexadecimal, from a file of `daymark charter keygen`. */
 export function parseUsageKey(name: string, content: Bytes): string {
   const text = textOfFile(content).trim();
   const key = /^daymark-(?:secret|opening)-key [^]*^open ([0-9a-f]{64})\s*$/m.exec(text)?.[1];

@@ -1,4 +1,4 @@
-// Collects a chip's bundle, as `daymark bundle make` does. The verifiers say what it is worth.
+// Collects a chip's bundle, as `daymark evidence bundle` does. The verifiers say what it is worth.
 import { zipSync } from 'fflate';
 import { type Bytes, fromHex, utf8 } from '../base/bytes';
 import { decode, encode, Tagged } from '../base/cbor';

@@ -1,4 +1,4 @@
-// Verifies a cloud's attestation as `daymark evidence verify` does.
+// Verifies a cloud's attestation as `daymark verify evidence` does.
 import { fromHex } from '../base/bytes';
 import { must } from '../base/shape';
 import type { EvidenceJson, EvidenceResult } from '../core/evidence';

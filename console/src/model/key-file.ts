@@ -1,4 +1,4 @@
-// A party's key file: the text that `daymark keygen` writes, encrypted with a passphrase in the age
+// A party's key file: the text that `daymark charter keygen` writes, encrypted with a passphrase in the age
 // format, so that `age --decrypt` turns it back into a key for the command line.
 import { randomBytes } from '@noble/hashes/utils';
 import { armor, Decrypter, Encrypter } from 'age-encryption';

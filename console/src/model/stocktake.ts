@@ -61,7 +61,7 @@ export type Judgement = ReturnType<typeof judgement> & {
 export interface GivenFile {
   name: string;
   content: Bytes;
-  /** A `report` is the output of `stocktake judge --json`. An `unused` file has a `problem`. */
+  /** A `report` is the output of `audit compare --json`. An `unused` file has a `problem`. */
   role: Role | 'report' | 'unused';
   problem?: string;
 }

@@ -134,7 +134,7 @@ function NoGpus() {
     <Card title={say('chips')}>
       <Empty title={say('fleetEmpty')}>
         <p>{say('fleetEmptyHint')}</p>
-        <pre class="command">daymark up token</pre>
+        <pre class="command">daymark fleet token</pre>
         <pre class="command">daymark up --join TOKEN</pre>
       </Empty>
     </Card>

@@ -108,7 +108,7 @@ function Created({
         </button>
       </div>
       <p class="quiet">{say('audit.operatorRuns')}</p>
-      <pre class="command">daymark stocktake answer {stem}.challenge</pre>
+      <pre class="command">daymark audit answer {stem}.challenge</pre>
       <p class="quiet">{say('audit.operatorOptions')}</p>
     </>
   );

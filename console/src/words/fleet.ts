@@ -190,9 +190,9 @@ export const fleet = {
     '{0} 張加速卡的許可未按時續期。',
   ],
   'fix.overdue': [
-    "Run `daymark status` on the GPU's host. Check that the authority runs with `daymark up --enforce`, and that `daymark signer run` runs where the authority's key is.",
-    '请在加速卡所在主机上运行 `daymark status`，并确认管理机构以 `daymark up --enforce` 启动，且存放其密钥的机器正在运行 `daymark signer run`。',
-    '請在加速卡所在主機上執行 `daymark status`，並確認管理機構以 `daymark up --enforce` 啟動，且存放其金鑰的機器正在執行 `daymark signer run`。',
+    "Run `daymark status` on the GPU's host. Check that the authority runs with `daymark up --enforce`, and that `daymark service signer` runs where the authority's key is.",
+    '请在加速卡所在主机上运行 `daymark status`，并确认管理机构以 `daymark up --enforce` 启动，且存放其密钥的机器正在运行 `daymark service signer`。',
+    '請在加速卡所在主機上執行 `daymark status`，並確認管理機構以 `daymark up --enforce` 啟動，且存放其金鑰的機器正在執行 `daymark service signer`。',
   ],
   'problem.denied': [
     'The next licence was denied for {0} {0:GPU|GPUs}.',
@@ -200,14 +200,14 @@ export const fleet = {
     '{0} 張加速卡的許可續期遭拒。',
   ],
   'fix.denied': [
-    'The operator can end a denial with `daymark chip restore HOST/GPU`.',
-    '运营方可用 `daymark chip restore HOST/GPU` 恢复续期。',
-    '營運方可用 `daymark chip restore HOST/GPU` 恢復續期。',
+    'The operator can end a denial with `daymark gpu restore HOST/GPU`.',
+    '运营方可用 `daymark gpu restore HOST/GPU` 恢复续期。',
+    '營運方可用 `daymark gpu restore HOST/GPU` 恢復續期。',
   ],
   'fix.unrenewed': [
-    "The GPU's page shows the reason, and `daymark why HOST/GPU` shows what follows.",
-    '原因见该加速卡的页面，后续变化可用 `daymark why HOST/GPU` 查看。',
-    '原因見該加速卡的頁面，後續變化可用 `daymark why HOST/GPU` 檢視。',
+    "The GPU's page shows the reason, and `daymark gpu why HOST/GPU` shows what follows.",
+    '原因见该加速卡的页面，后续变化可用 `daymark gpu why HOST/GPU` 查看。',
+    '原因見該加速卡的頁面，後續變化可用 `daymark gpu why HOST/GPU` 檢視。',
   ],
   'problem.denialStop': [
     'After the notice period, a denial forbids {0} {0:GPU|GPUs} to run, even with a valid licence.',
@@ -215,8 +215,8 @@ export const fleet = {
     '{0} 張加速卡遭拒發許可，通知期滿後即使許可仍有效也不得執行。',
   ],
   'fix.denialStop': [
-    'The operator cannot end a denial. To end it early, the parties that may resume GPUs must sign a restoration. Propose it with `daymark chip restore`.',
-    '运营方无法撤销拒发决定。如需提前结束，须由有权恢复加速卡的各方签署撤销拒发的指令。请用 `daymark chip restore` 提出。',
-    '營運方無法撤銷拒發決定。如需提前結束，須由有權恢復加速卡的各方簽署撤銷拒發的指令。請用 `daymark chip restore` 提出。',
+    'The operator cannot end a denial. To end it early, the parties that may resume GPUs must sign a restoration. Propose it with `daymark gpu restore`.',
+    '运营方无法撤销拒发决定。如需提前结束，须由有权恢复加速卡的各方签署撤销拒发的指令。请用 `daymark gpu restore` 提出。',
+    '營運方無法撤銷拒發決定。如需提前結束，須由有權恢復加速卡的各方簽署撤銷拒發的指令。請用 `daymark gpu restore` 提出。',
   ],
 } as const;

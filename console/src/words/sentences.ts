@@ -166,9 +166,9 @@ export const sentences = {
     '伺服器提供的條目與日誌簽署的檢查點不符。',
   ],
   logTooLong: [
-    'The log has more than {0} entries, which is too many for this page. Use daymark log monitor instead.',
-    '日志超过 {0} 个条目，本页无法处理。请改用 daymark log monitor。',
-    '日誌超過 {0} 個條目，本頁無法處理。請改用 daymark log monitor。',
+    'The log has more than {0} entries, which is too many for this page. Use daymark service monitor instead.',
+    '日志超过 {0} 个条目，本页无法处理。请改用 daymark service monitor。',
+    '日誌超過 {0} 個條目，本頁無法處理。請改用 daymark service monitor。',
   ],
   otherLog: [
     'This checkpoint belongs to a different log of this fleet: {0}.',
@@ -201,9 +201,9 @@ export const sentences = {
     '{0} 張加速卡見過的日誌比伺服器在此展示的更長或不同。',
   ],
   fleetTooLarge: [
-    'The fleet has more than {0} GPUs, which is too many for this page. Use daymark fleet census instead.',
-    '机群超过 {0} 张加速卡，本页无法处理。请改用 daymark fleet census。',
-    '機群超過 {0} 張加速卡，本頁無法處理。請改用 daymark fleet census。',
+    'The fleet has more than {0} GPUs, which is too many for this page. Use daymark audit census instead.',
+    '机群超过 {0} 张加速卡，本页无法处理。请改用 daymark audit census。',
+    '機群超過 {0} 張加速卡，本頁無法處理。請改用 daymark audit census。',
   ],
 
   unreachable: [

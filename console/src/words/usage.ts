@@ -137,8 +137,8 @@ export const usage = {
     '該證明來自另一個機群，或早於您信任的章程。其機群指紋為 {0}。',
   ],
   'statement.moreLines': [
-    'The total includes {0} more {0:line|lines}. daymark usage check --csv writes all of them.',
-    '合计还包含另外 {0} 行。daymark usage check --csv 可写出全部内容。',
-    '合計還包含另外 {0} 列。daymark usage check --csv 可寫出全部內容。',
+    'The total includes {0} more {0:line|lines}. daymark verify usage --csv writes all of them.',
+    '合计还包含另外 {0} 行。daymark verify usage --csv 可写出全部内容。',
+    '合計還包含另外 {0} 列。daymark verify usage --csv 可寫出全部內容。',
   ],
 } as const;

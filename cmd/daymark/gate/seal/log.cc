@@ -1,4 +1,4 @@
-// daymark seal log, daymark verify releases: shows and verifies which GPUs received a key.
+// daymark gate seal log, daymark verify releases: shows and verifies which GPUs received a key.
 #include <filesystem>
 
 #include "gate/seal/shared.h"
@@ -107,7 +107,7 @@ void add_seal_log(CLI::App& family, Session& session) {
   CLI::App* command =
       family.add_subcommand("log", "List every request for the sealed data and its outcome");
   command->add_option("file", *file, "The release log, or the key file next to it")->required();
-  command->footer("Example: daymark seal log data.key");
+  command->footer("Example: daymark gate seal log data.key");
   session.on_run(*command, [file, &session] { return show_releases(*file, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark seal release: answers a host's key request according to the policy.
+// daymark gate seal release: answers a host's key request according to the policy.
 #include "common/arguments.h"
 #include "gate/seal/shared.h"
 #include <fmt/format.h>
@@ -94,16 +94,17 @@ void add_seal_release(CLI::App& family, Session& session) {
       "release", "Release the key to a host whose GPU meets the policy, and log the decision");
   command
       ->add_option("request", options->request,
-                   "Request file from the host, written by `daymark unseal --request`")
+                   "Request file from the host, written by `daymark gate unseal --request`")
       ->required();
-  command->add_option("--key", options->key, "Key file written by `daymark seal`")->required();
+  command->add_option("--key", options->key, "Key file written by `daymark gate seal`")->required();
   command->add_option("--policy", options->policy,
                       "Policy file to use instead of the one that the data was sealed with");
   command->add_option("--challenge", options->challenge,
                       "The nonce that you gave the host to attest (hexadecimal)");
   command->add_option("--out", options->out,
                       "Grant file to write (default: next to the request, ending in .grant)");
-  command->footer("Example: daymark seal release data.request --key data.key --out data.grant");
+  command->footer(
+      "Example: daymark gate seal release data.request --data-key data.key --out data.grant");
   session.on_run(*command, [options, &session] { return release_data(*options, session); });
 }
 

@@ -62,7 +62,7 @@ Outcome<Exit> run_seal(const SealOptions& options, const Session& session) {
        {"bytes", sealed.count.bytes}},
       fmt::format("{}: {} files, {} bytes. Send this file to the host.\n"
                   "{}: the key. Keep it secret; the data cannot be decrypted without it.\n"
-                  "Next, run this on the host: daymark unseal --request {}",
+                  "Next, run this on the host: daymark gate unseal --request {}",
                   paths.out, sealed.count.files, sealed.count.bytes, paths.key,
                   std::filesystem::path(paths.out).filename().string()));
   return Exit::success;
@@ -84,7 +84,7 @@ void add_seal(CLI::App& app, Session& session) {
   command->add_option("--key", options->paths.key,
                       "Key file to write (default: next to the sealed file, ending in .key)");
   command->footer(
-      "Example: daymark seal records/ --policy policy.json --out records.sealed\n"
+      "Example: daymark gate seal records/ --policy policy.json --out records.sealed\n"
       "Example policy: {\"charter\": \"3ba5…\", \"licence\": true, \"lasts\": \"8h\",\n"
       "  \"zone\": {\"near\": \"1.35,103.82\", \"within_km\": 500}}");
   add_seal_release(*command, session);

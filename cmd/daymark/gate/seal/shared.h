@@ -1,4 +1,4 @@
-// What `daymark seal` and `daymark unseal` have in common.
+// What `daymark gate seal` and `daymark gate unseal` have in common.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// daymark unseal --grant: decrypts data to disk, or into memory for one program.
+// daymark gate unseal --grant: decrypts data to disk, or into memory for one program.
 #pragma once
 
 #include <string>

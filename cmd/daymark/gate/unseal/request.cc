@@ -80,9 +80,9 @@ Outcome<Exit> request_release(const UnsealRequestOptions& options, const Session
     text += fmt::format("The policy in the sealed file would refuse this request: {}\n",
                         describe(met.error(), session.language()));
   }
-  text +=
-      fmt::format("When you have the grant, run: daymark unseal {} --grant GRANT --out DIRECTORY",
-                  options.sealed);
+  text += fmt::format(
+      "When you have the grant, run: daymark gate unseal {} --grant GRANT --out DIRECTORY",
+      options.sealed);
   session.print(json, text);
   return exit_of(met.has_value());
 }

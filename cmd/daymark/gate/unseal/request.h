@@ -1,4 +1,4 @@
-// daymark unseal --request: writes a request for the key to sealed data.
+// daymark gate unseal --request: writes a request for the key to sealed data.
 #pragma once
 
 #include <string>

@@ -56,12 +56,12 @@ Outcome<Exit> run_unseal(UnsealArguments& args, const Session& session) {
   args.ask.governor = args.open.governor;
   if (args.request) return request_release(args.ask, session);
   if (args.grant.empty() && args.owner.url.empty()) {
-    return refuse(errc::usage_wrong, "daymark unseal",
+    return refuse(errc::usage_wrong, "daymark gate unseal",
                   "Use --request to write a request for the data's owner, then --grant to decrypt "
                   "the data with the owner's answer. Or use --owner URL to do both.");
   }
   if (args.open.command.empty() == args.open.out.empty()) {
-    return refuse(errc::usage_wrong, "daymark unseal",
+    return refuse(errc::usage_wrong, "daymark gate unseal",
                   "Give either --out PATH to write the data to disk, or -- PROGRAM to pass it to a "
                   "program, but not both.");
   }
@@ -79,7 +79,7 @@ void add_request_options(CLI::App& command, UnsealArguments& args) {
   add("--challenge", args.ask.challenge,
       "The nonce that the owner asked you to attest (hexadecimal)");
   add("--tpm-document", args.ask.tpm_document,
-      "The maker's record of the host's TPM, from `daymark chip enroll`; needed if the policy "
+      "The maker's record of the host's TPM, from `daymark gpu enroll`; needed if the policy "
       "requires L2");
 }
 
@@ -117,9 +117,9 @@ void add_unseal(CLI::App& app, Session& session) {
       command->add_flag("--request", args->request, "Write a request file to send to the owner");
   CLI::Option* grant = command->add_option(
       "--grant", args->grant, "Grant file that the owner sent in answer to your request");
-  CLI::Option* owner = add_other_authority(
-      *command, args->owner, "owner",
-      "URL of the owner's `daymark seal serve`, to request the key and decrypt in one step");
+  CLI::Option* owner = add_other_authority(*command, args->owner, "owner",
+                                           "URL of the owner's `daymark service key-release`, to "
+                                           "request the key and decrypt in one step");
   request->excludes(grant)->excludes(owner);
   grant->excludes(owner);
   command->add_option("--out", args->open.out,
@@ -135,10 +135,11 @@ void add_unseal(CLI::App& app, Session& session) {
                       "memory, at {} or $DAYMARK_DATA, until the release expires");
   command->footer(
       "Examples:\n"
-      "  daymark unseal --request data.sealed --out data.request\n"
-      "  daymark unseal data.sealed --grant data.grant --out data\n"
-      "  daymark unseal data.sealed --owner https://owner:7443 --owner-credential c --out data\n"
-      "  daymark unseal data.sealed --grant data.grant -- ./train --data={}");
+      "  daymark gate unseal --request data.sealed --out data.request\n"
+      "  daymark gate unseal data.sealed --grant data.grant --out data\n"
+      "  daymark gate unseal data.sealed --owner https://owner:7443 --owner-credential c --out "
+      "data\n"
+      "  daymark gate unseal data.sealed --grant data.grant -- ./train --data={}");
   session.on_run(*command, [args, &session] { return run_unseal(*args, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark catalog list|show|check|compare|rules: specifications of chips and systems, and the
+// daymark gpu catalog list|show|check|compare|rules: specifications of chips and systems, and the
 // export rules that apply to them.
 #include "audit/translate.h"
 #include "common/answer_printer.h"
@@ -85,7 +85,7 @@ void add_catalog_verb(CLI::App& family, Session& session, const char* name, cons
   command->add_option("id", options->ids, "Systems or chips by id or name, such as cm384 or H20")
       ->required();
   command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  command->footer(fmt::format("Example: daymark catalog {} cm384 nvl72", name));
+  command->footer(fmt::format("Example: daymark gpu catalog {} cm384 nvl72", name));
   on_run_translated(session, *command,
                     [options, &session, work] { return work(*options, session); });
 }
@@ -95,7 +95,7 @@ void add_catalog_list(CLI::App& family, Session& session) {
   options->folder = data_path("catalog");
   CLI::App* command = family.add_subcommand("list", "List all chips and systems with their ids");
   command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  command->footer("Example: daymark catalog list");
+  command->footer("Example: daymark gpu catalog list");
   on_run_translated(session, *command,
                     [options, &session] { return list_entries(*options, session); });
 }

@@ -1,4 +1,4 @@
-// daymark catalog compare: systems side by side.
+// daymark gpu catalog compare: systems side by side.
 #include "daymark/catalog/compare.h"
 
 #include "audit/translate.h"
@@ -88,7 +88,7 @@ void add_catalog_compare(CLI::App& family, Session& session) {
       ->expected(2, 8);
   command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
   add_svg_option(*command, options->svg);
-  command->footer("Example: daymark catalog compare cm384 nvl72 --svg compared.svg");
+  command->footer("Example: daymark gpu catalog compare cm384 nvl72 --svg compared.svg");
   on_run_translated(session, *command,
                     [options, &session] { return print_comparison(*options, session); });
 }

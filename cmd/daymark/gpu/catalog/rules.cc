@@ -86,7 +86,7 @@ void add_catalog_rules(CLI::App& family, Session& session) {
       ->type_name("YYYY-MM-DD");
   add_rules_option(*command, options->rules);
   command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  command->footer(std::string("Example: daymark catalog rules H20 H100 --on 2025-05-01\n") +
+  command->footer(std::string("Example: daymark gpu catalog rules H20 H100 --as-of 2025-05-01\n") +
                   rules_notice);
   on_run_translated(session, *command,
                     [options, &session] { return tell_rules(*options, session); });

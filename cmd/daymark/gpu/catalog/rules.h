@@ -1,4 +1,4 @@
-// daymark catalog rules: classifies chips under the export rules of a given date.
+// daymark gpu catalog rules: classifies chips under the export rules of a given date.
 #pragma once
 
 #include <optional>

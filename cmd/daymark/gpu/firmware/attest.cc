@@ -1,4 +1,4 @@
-// daymark firmware attest: signs a statement that this party built an image from source.
+// daymark gpu firmware attest: signs a statement that this party built an image from source.
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -70,7 +70,7 @@ void add_firmware_attest(CLI::App& family, Session& session) {
       ->capture_default_str();
   command->add_flag(
       "--built", options->built,
-      "Skip the rebuild, because you built this image yourself with `daymark firmware build`");
+      "Skip the rebuild, because you built this image yourself with `daymark gpu firmware build`");
   command
       ->add_option("--version", options->version,
                    "Version number of the image, which must match the firmware order")
@@ -81,7 +81,8 @@ void add_firmware_attest(CLI::App& family, Session& session) {
       ->required();
   command->add_option("--out", options->out, "Attestation file to write")->required();
   command->footer(
-      "Example: daymark firmware attest governor.bin --source . --version 12 --commit 4f1c… "
+      "Example: daymark gpu firmware attest governor.bin --source . --image-version 12 --commit "
+      "4f1c… "
       "--key maker.key --out maker.attestation");
   session.on_run(*command, [options, &session] { return attest_image(*options, session); });
 }

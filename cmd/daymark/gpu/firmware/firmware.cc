@@ -1,4 +1,4 @@
-// daymark firmware build|verify: builds an image from source, or compares an image with such a
+// daymark gpu firmware build|verify: builds an image from source, or compares an image with such a
 // build.
 #include <algorithm>
 
@@ -82,7 +82,7 @@ void add_firmware(CLI::App& app, Session& session) {
       family->add_subcommand("build", "Build the firmware image reproducibly");
   build_command->add_option("--out", building->image, "Firmware image file")->required();
   add_source(*build_command, *building);
-  build_command->footer("Example: daymark firmware build --source . --out governor.bin");
+  build_command->footer("Example: daymark gpu firmware build --source . --out governor.bin");
   session.on_run(*build_command, [building, &session] { return build(*building, session); });
 
   auto verifying = std::make_shared<FirmwareOptions>();
@@ -90,7 +90,7 @@ void add_firmware(CLI::App& app, Session& session) {
       "verify", "Check that an image matches a build from source, bit for bit");
   verify_command->add_option("image", verifying->image, "Firmware image file")->required();
   add_source(*verify_command, *verifying);
-  verify_command->footer("Example: daymark firmware verify governor.bin --source .");
+  verify_command->footer("Example: daymark verify firmware governor.bin --source .");
   session.on_run(*verify_command,
                  [verifying, &session] { return verify_image(*verifying, session); });
   add_firmware_attest(*family, session);

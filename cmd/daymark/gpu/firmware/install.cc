@@ -1,4 +1,4 @@
-// daymark firmware identify|install: shows which image a chip runs, or installs a new one.
+// daymark gpu firmware identify|install: shows which image a chip runs, or installs a new one.
 #include "gpu/firmware/install.h"
 
 #include "common/commands.h"
@@ -112,14 +112,15 @@ void add_firmware_chip(CLI::App& family, Session& session) {
   CLI::Option* root = ask->add_option("--root", asking->root, "The maker's root certificate (PEM)");
   chain->needs(root);
   root->needs(chain);
-  ask->footer("Example: daymark firmware identify --governor g.sock --chain c.pem --root ca.pem");
+  ask->footer(
+      "Example: daymark gpu firmware identify --governor g.sock --chain c.pem --maker-root ca.pem");
   session.on_run(*ask, [asking, &session] { return identify(*asking, session); });
 
   auto putting = std::make_shared<InstallOptions>();
   CLI::App* put = family.add_subcommand("install", "Install an approved firmware image on a chip");
   put->add_option("image", putting->image, "Firmware image file")->required();
   put->add_option("--governor", putting->socket, "Path of the governor's socket")->required();
-  put->footer("Example: daymark firmware install governor.bin --governor g.sock");
+  put->footer("Example: daymark gpu firmware install governor.bin --governor g.sock");
   session.on_run(*put, [putting, &session] { return install(*putting, session); });
 }
 

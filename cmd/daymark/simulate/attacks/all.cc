@@ -1,4 +1,4 @@
-// daymark redteam --all: every attack of the threat model against a simulated fleet.
+// daymark simulate attacks --all: every attack of the threat model against a simulated fleet.
 
 #include "common/data_files.h"
 
@@ -58,7 +58,7 @@ void add_redteam_all(CLI::App& family, Session& session) {
   family.footer(
       "--all takes a few minutes. The exit status is 1 if an attack that should be stopped "
       "succeeds.\n"
-      "Example: daymark redteam --all --html attacks.html");
+      "Example: daymark simulate attacks --all --html attacks.html");
   for (CLI::App* const other : family.get_subcommands({}))
     other->excludes(all);
   family.callback([options, &family, &session] {

@@ -80,7 +80,7 @@ void add_redteam(CLI::App& app, Session& session) {
   command->add_option("--governor", order->socket, "Path of the governor's socket")->required();
   command->add_option("--proof", order->proof,
                       "File with a log proof to send with the order, such as a forged one");
-  command->footer("Example: daymark redteam hand-over secret.order --governor g.sock");
+  command->footer("Example: daymark simulate attacks hand-over secret.order --governor g.sock");
   session.on_run(*command, [order, &session] { return hand_over(*order, session); });
 
   add_redteam_location(*family, session);
@@ -95,7 +95,9 @@ void add_redteam(CLI::App& app, Session& session) {
       ->required();
   split->add_option("--witness", view->url, "URL of the witness")->required();
   split->add_option("--vkey", view->vkey, "Verifier key of the witness")->required();
-  split->footer("Example: daymark redteam split-view --log-key l.key --dir x --witness URL …");
+  split->footer(
+      "Example: daymark simulate attacks split-view --log-key l.key --data-dir x --witness-url URL "
+      "…");
   session.on_run(*split, [view, &session] { return split_view(*view, session); });
   add_redteam_all(*family, session);
 }

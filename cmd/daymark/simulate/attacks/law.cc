@@ -1,4 +1,4 @@
-// daymark redteam law.
+// daymark simulate attacks law.
 #include <algorithm>
 
 #include "daymark/base/progress.h"
@@ -34,7 +34,7 @@ void add_redteam_law(CLI::App& family, Session& session) {
   command->footer(
       "The test uses a simulated fleet in memory and takes about a minute. The exit status is 1 if "
       "an attack that should be stopped succeeds.\n"
-      "Example: daymark redteam law");
+      "Example: daymark simulate attacks law");
   session.on_run(*command, [seed, &session] { return attack_law(*seed, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark redteam location.
+// daymark simulate attacks location.
 #include <filesystem>
 
 #include "common/data_files.h"
@@ -82,7 +82,7 @@ void add_redteam_location(CLI::App& family, Session& session) {
   command->add_option("--svg", options->svg, "Write the results table to this SVG file");
   command->footer(
       "The exit status is 1 if an attack that should be stopped succeeds.\n"
-      "Example: daymark redteam location --svg a.svg");
+      "Example: daymark simulate attacks location --svg a.svg");
   session.on_run(*command, [options, &session] { return attack_location(*options, session); });
 }
 

@@ -1,4 +1,4 @@
-// daymark redteam stocktake.
+// daymark simulate attacks stocktake.
 
 #include "daymark/redteam/stocktake_attacks.h"
 
@@ -34,7 +34,7 @@ void add_redteam_stocktake(CLI::App& family, Session& session) {
   command->footer(
       "The test uses simulated sites with the real file formats and the real verifier. The exit "
       "status is 1 if an attack that should be caught succeeds, or if an honest GPU is flagged.\n"
-      "Example: daymark redteam stocktake --runs 100");
+      "Example: daymark simulate attacks stocktake --runs 100");
   session.on_run(*command, [options, &session]() -> Outcome<Exit> {
     return cheat_at_stocktake(*options, session);
   });

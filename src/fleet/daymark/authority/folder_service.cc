@@ -59,7 +59,7 @@ Outcome<void> with_restore_advice(Outcome<void> opened, const std::string& folde
   if (opened) return opened;
   const Errc code = opened.error().error.code;
   if (code != errc::log_behind && code != errc::log_forked) return opened;
-  return refuse(code, folder, "fetch the rest of the log with `daymark authority restore`");
+  return refuse(code, folder, "fetch the rest of the log with `daymark fleet restore`");
 }
 
 }  // namespace

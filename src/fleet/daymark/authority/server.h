@@ -1,4 +1,4 @@
-// `daymark authority serve`: the process around an Authority.
+// `daymark service authority`: the process around an Authority.
 #pragma once
 
 #include <cstdint>
@@ -47,7 +47,7 @@ struct ServerOptions {
   /// Returns a model's peak in 10^12 operations per second, or 0 if it is unknown. Without it, the
   /// usage history has no utilisation.
   std::function<double(const std::string& model)> peak_of_model = {};
-  /// The file of a simulated clock, so that `daymark clock advance` waits for this server.
+  /// The file of a simulated clock, so that `daymark simulate clock advance` waits for this server.
   std::string clock_file = {};
   /// Whether the interval between batches grows with the fleet, in place of `issue_every`.
   bool scales_issue_interval = false;

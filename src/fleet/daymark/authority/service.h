@@ -53,7 +53,8 @@ class Service {
 
 inline constexpr const char* unfair_charter_warning =
     "The charter is not marked as a trial and fails daymark charter check, so one party or machine "
-    "could stop the chips. Amend it: daymark charter amend --trial yes, or add the witnesses and "
+    "could stop the chips. Amend it: daymark charter amend --mark-trial yes, or add the witnesses "
+    "and "
     "beacons that the check names, with --faults 1, in one amendment.";
 
 /// PROTOCOL §1.2: a second-edition charter is a trial or passes the check. A new fleet is refused

@@ -10,7 +10,7 @@
 namespace daymark {
 
 inline constexpr std::size_t clock_file_bytes_max = 4096;
-/// How far `daymark clock advance` moves a clock ahead at most.
+/// How far `daymark simulate clock advance` moves a clock ahead at most.
 inline constexpr Millis clock_offset_max = days(365'250);
 
 /// Parses a whole number of milliseconds, with an optional sign and white space around it.

@@ -106,7 +106,7 @@ Outcome<ClockDirectory> lock_clock(const ClockAdvance& request, Clock& real_time
   while (!directory.try_lock()) {
     if (real_time.tick() >= deadline) {
       return refuse(errc::clock_not_caught_up, request.clock_file,
-                    "another `daymark clock advance` is still running");
+                    "another `daymark simulate clock advance` is still running");
     }
     std::this_thread::sleep_for(clock_retry_pause);
   }

@@ -82,8 +82,9 @@ ClockFollower::ClockFollower(const std::string& clock_file, std::string_view ser
                              CatchUp catch_up) {
   if (clock_file.empty()) return;
   if (const Outcome<void> done = listen(clock_file, service, std::move(catch_up)); !done) {
-    write_log(LogLevel::warning, service,
-              "`daymark clock advance` cannot wait for this service: " + describe(done.error()));
+    write_log(
+        LogLevel::warning, service,
+        "`daymark simulate clock advance` cannot wait for this service: " + describe(done.error()));
   }
 }
 

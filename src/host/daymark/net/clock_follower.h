@@ -1,4 +1,4 @@
-// Lets `daymark clock advance` wait for a service that runs on a simulated clock.
+// Lets `daymark simulate clock advance` wait for a service that runs on a simulated clock.
 //
 // Each such service listens on a socket in the directory CLOCK_FILE.services. On every request it
 // does its periodic work once and replies with a summary of its state. The services have caught up
@@ -85,7 +85,8 @@ class ClockFollower {
   std::thread thread_;
 };
 
-/// Whether `daymark clock advance` is running for this file. It is false for an empty name.
+/// Whether `daymark simulate clock advance` is running for this file. It is false for an empty
+/// name.
 [[nodiscard]] bool is_clock_advancing(const std::string& clock_file);
 
 /// Whether each of these children of the calling process is listening, or follows no clock.

@@ -1,4 +1,5 @@
-// Attacks on a running governor or witness, for `daymark redteam hand-over` and `split-view`.
+// Attacks on a running governor or witness, for `daymark simulate attacks hand-over` and
+// `split-view`.
 #pragma once
 
 #include <optional>

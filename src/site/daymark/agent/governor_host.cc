@@ -40,7 +40,7 @@ Outcome<crypto::SecretKey> load_or_make_key(const std::string& folder, Random& r
                     "again: move " +
                         folder +
                         " away, run `daymark up`, and release the old chip "
-                        "ID with `daymark chip retire`.");
+                        "ID with `daymark gpu retire`.");
     }
     DAYMARK_CHECK(crypto::write_keys(crypto::generate_keys("chip", random), folder));
   }

@@ -1,4 +1,4 @@
-// Tells `daymark clock advance` whether an agent's round has achieved anything.
+// Tells `daymark simulate clock advance` whether an agent's round has achieved anything.
 #pragma once
 
 #include <string>

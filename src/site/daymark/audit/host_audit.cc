@@ -133,9 +133,9 @@ void add_warnings(HostAudit& out) {
   warn_if(out, !files.event_log.empty(),
           fmt::format("the boot event log cannot be used: {}", files.event_log));
   warn_if(out, !out.nvml_cause.empty(), out.nvml_cause);
-  warn_if(
-      out, has_bank(files, "sha384") && !has_bank(files, "sha256"),
-      "the TPM has no SHA-256 PCR bank, which `daymark governor run --tpm` needs to seal its key");
+  warn_if(out, has_bank(files, "sha384") && !has_bank(files, "sha256"),
+          "the TPM has no SHA-256 PCR bank, which `daymark service governor --tpm` needs to seal "
+          "its key");
   const bool counts_differ =
       out.nvml_problem.empty() && out.nvml.devices.size() != files.accelerators.size();
   warn_if(out, counts_differ, "the driver and the PCI bus report different numbers of GPUs");

@@ -1,6 +1,6 @@
 // What each gate enforces, how it can be bypassed, and how a bypass shows. Refusals quote these
-// texts, `daymark gate levels` and docs/reference/gates.md list them, and `daymark redteam gates`
-// tests them.
+// texts, `daymark gate levels` and docs/reference/gates.md list them, and `daymark simulate attacks
+// gates` tests them.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ enum class GateKind : std::uint8_t {
   pod,         ///< The cluster quota service
   nccl,        ///< The tuner plugin
   model,       ///< `gate run --model`
-  data,        ///< `seal release`
+  data,        ///< `gate seal release`
 };
 
 struct GateLevel {

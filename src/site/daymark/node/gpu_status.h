@@ -1,4 +1,4 @@
-// Queries a GPU's governor for `daymark status` and `daymark why`, and interprets the result.
+// Queries a GPU's governor for `daymark status` and `daymark gpu why`, and interprets the result.
 #pragma once
 
 #include <optional>

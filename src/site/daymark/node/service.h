@@ -43,7 +43,8 @@ struct ServiceOptions {
   std::function<Outcome<void>()> check_not_released = nullptr;
   /// Called after each round in which the authority could not be reached.
   std::function<void()> on_outage = nullptr;
-  /// The file of a simulated clock, so that `daymark clock advance` waits for this service.
+  /// The file of a simulated clock, so that `daymark simulate clock advance` waits for this
+  /// service.
   std::string clock_file = {};  // NOLINT(readability-redundant-member-init)
   bool labels_jobs = false;     ///< Whether the GPUs' metrics name their jobs.
 };

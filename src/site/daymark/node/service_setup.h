@@ -27,7 +27,7 @@ namespace daymark::node {
                                                   const device::Isolation& isolation);
 
 /// Makes the service read the exporter at `exporter_url` or, if that is empty, call the vendors'
-/// libraries in child processes and obey `host release-driver`. `clock` must outlive the service.
+/// libraries in child processes and obey `gpu release-driver`. `clock` must outlive the service.
 void set_drivers(ServiceOptions& options, const std::string& exporter_url, Clock& clock);
 
 }  // namespace daymark::node

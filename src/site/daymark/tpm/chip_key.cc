@@ -38,7 +38,7 @@ Outcome<OpenedFile> open_file(Tpm& tpm, const Sealed& sealed, const std::string&
   if (others) return OpenedFile{*others, true};
   return refuse(errc::tpm_unsealed_not, path,
                 "restore the previous boot configuration, or replace this file with the spare "
-                "written by `daymark governor reseal --spare` (" +
+                "written by `daymark gpu reseal --recovery-file` (" +
                     secrets.error().detail + ")");
 }
 

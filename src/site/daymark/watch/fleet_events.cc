@@ -142,7 +142,7 @@ Event denial_event(const client::CaseView& one, const authority::ChipEntry& gpu,
             to_hex(one.id),
             fmt::format("GPU {}: {}. Rule: {}", gpu.label().empty() ? chip : gpu.label(),
                         client::case_state_text(one.stored.state), one.notice.rule),
-            "For the details, run: daymark chip deny " + chip,
+            "For the details, run: daymark gpu deny " + chip,
             {},
             std::string(authority::name_of(one.stored.state))};
   const auto& period = gpu.details.denial_period;
@@ -231,7 +231,7 @@ std::vector<Event> events_of(const authority::ProblemReport& report) {
     out.push_back(
         {EventKind::silent_host, one.host,
          fmt::format("The host {} has sent nothing since {}.", one.host, to_rfc3339(one.since)),
-         "Run `daymark doctor` on it. If it is gone for good, retire its GPUs with `daymark chip "
+         "Run `daymark doctor` on it. If it is gone for good, retire its GPUs with `daymark gpu "
          "retire`."});
   }
   for (const authority::Problem& problem : report.problems) {

@@ -106,7 +106,7 @@ Outcome<void> compare_licence_terms(const authority::AuthorityClient& server,
                           fmt::format("GPUs that have new licence terms: {}. Stricter terms take "
                                       "effect after the notice period{}.",
                                       changed, is_first ? ", which may already have ended" : ""),
-                          "For one of them, run: daymark why " + to_hex(example.view())}));
+                          "For one of them, run: daymark gpu why " + to_hex(example.view())}));
   }
   return save_summary(file, batch->root, terms);
 }

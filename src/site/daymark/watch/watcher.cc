@@ -62,9 +62,10 @@ Outcome<std::unique_ptr<Watcher>> Watcher::open(WatchOptions options, Clock& clo
                                                 Random& random) {
   Outcome<tlog::FolderLock> lock = tlog::FolderLock::take(options.directory);
   if (!lock && lock.error().error.code == errc::folder_locked) {
-    return refuse(errc::usage_wrong, options.directory,
-                  "Another `daymark watch` is running with this directory. Read its output, or "
-                  "stop it first.");
+    return refuse(
+        errc::usage_wrong, options.directory,
+        "Another `daymark fleet watch` is running with this directory. Read its output, or "
+        "stop it first.");
   }
   if (!lock) return std::unexpected(lock.error());
   std::vector<std::string> names;

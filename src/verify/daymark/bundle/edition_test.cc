@@ -86,7 +86,7 @@ class EditionTest : public ::testing::Test {
     receipts.push_back(receipt->bytes);
   }
 
-  /// As `bundle make` does: it knows the charter in force, and asks for others.
+  /// As `evidence bundle` does: it knows the charter in force, and asks for others.
   std::vector<Part> make() {
     auto builder = Builder::begin(world.encoded_charter());
     EXPECT_EQ(verdict(builder), "ok");

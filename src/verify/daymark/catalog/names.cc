@@ -71,7 +71,8 @@ Outcome<NamedEntry> named_entry(const Catalog& catalog, std::string_view name) {
   if (const System* const system = system_by_words(catalog, name))
     return NamedEntry{.system = system};
   if (const Chip* const chip = catalog.find_model(name)) return NamedEntry{.chip = chip};
-  return refuse(errc::catalog_unknown, std::string(name), "daymark catalog list shows all names");
+  return refuse(errc::catalog_unknown, std::string(name),
+                "daymark gpu catalog list shows all names");
 }
 
 Outcome<const System*> named_system(const Catalog& catalog, std::string_view name) {

@@ -21,7 +21,7 @@ Phrasebook catalog_phrases(Language language) {
 
 std::string notes_hint(const Phrasebook& say, std::string_view command) {
   if (say.is_english()) return {};
-  return say(phrase::notes_in_english, "daymark catalog " + std::string(command));
+  return say(phrase::notes_in_english, "daymark gpu catalog " + std::string(command));
 }
 
 }  // namespace daymark::catalog

@@ -42,7 +42,7 @@ TEST(Dossier, AReportThatAnswersNoStocktakeProvesNothing) {
     EXPECT_EQ(first_reason(dossier, proof), errc::dossier_unbound);
   }
   EXPECT_EQ(dossier.exhibits[1].command,
-            "daymark evidence verify gpu.hex --chain gpu.pem --rim driver.xml --rim vbios.xml "
+            "daymark verify evidence gpu.hex --chain gpu.pem --rim driver.xml --rim vbios.xml "
             "--as-of 2025-08-21T12:00:00Z");
 }
 

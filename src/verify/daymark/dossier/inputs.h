@@ -1,4 +1,5 @@
-// Reads what the user gives to `daymark dossier`: the form, trusted signers, location and serials.
+// Reads what the user gives to `daymark audit dossier`: the form, trusted signers, location and
+// serials.
 #pragma once
 
 #include <map>

@@ -11,7 +11,7 @@ using testing::dossier_of;
 using testing::FolderInMemory;
 
 std::string page_with(const FolderInMemory& files, Language first = Language::english) {
-  return page_of(dossier_of(files), {first, "daymark dossier --from ."});
+  return page_of(dossier_of(files), {first, "daymark audit dossier --evidence ."});
 }
 
 TEST(DossierPage, EscapesTextFromUsers) {
@@ -39,7 +39,7 @@ TEST(DossierPage, ShowsHashesAndKeepsCommandsToTheAnnex) {
   const std::string page = page_with(FolderInMemory().put_h100());
   const Dossier dossier = dossier_of(FolderInMemory().put_h100());
   EXPECT_TRUE(page.contains(to_hex(dossier.exhibits[1].sha256)));
-  EXPECT_TRUE(page.contains("daymark evidence verify gpu.hex --chain gpu.pem"));
+  EXPECT_TRUE(page.contains("daymark verify evidence gpu.hex --chain gpu.pem"));
   EXPECT_GT(page.find("<pre>"), page.find("Annex C"));
 }
 

@@ -14,22 +14,23 @@ namespace {
 using Commands = std::array<std::string_view, 1>;
 
 constexpr std::array<std::string_view, 2> report_commands{
-    "daymark stocktake judge site.challenge *.answer --record site.record",
+    "daymark audit compare site.challenge *.answer --save-record site.record",
     "daymark audit host --describe host.json"};
 // This command prints the versions for which reference values are needed.
 constexpr Commands version_commands{"daymark audit host"};
-constexpr Commands bundle_commands{"daymark bundle make --chip gpu0 --out gpu0.bundle"};
+constexpr Commands bundle_commands{"daymark evidence bundle --gpu gpu0 --out gpu0.bundle"};
 constexpr std::array<std::string_view, 3> stocktake_commands{
-    "daymark stocktake new --list shipping.csv --window 10m --out site.challenge",
-    "daymark stocktake answer site.challenge --out node7.answer",
-    "daymark stocktake judge site.challenge *.answer --record site.record"};
+    "daymark audit new --list shipping.csv --window 10m --out site.challenge",
+    "daymark audit answer site.challenge --out node7.answer",
+    "daymark audit compare site.challenge *.answer --save-record site.record"};
 constexpr Commands host_commands{"daymark audit host --json > host-audit.json"};
 constexpr Commands egress_commands{"daymark audit egress --for 24h --out egress.record"};
-constexpr Commands compare_commands{"daymark evidence compare site.record --against partner.json"};
+constexpr Commands compare_commands{"daymark audit firmware site.record --against partner.json"};
 constexpr Commands charter_commands{"daymark charter export fleet.charter"};
 constexpr Commands usage_commands{"daymark usage report --month 2026-12 --sign december.usage"};
-constexpr Commands model_commands{"daymark model sign llama/ --key maker.pem --out llama.sig"};
-constexpr Commands statement_commands{"daymark dossier --form FORM --blank answers.json"};
+constexpr Commands model_commands{
+    "daymark evidence sign-model llama/ --key maker.pem --out llama.sig"};
+constexpr Commands statement_commands{"daymark audit dossier --form FORM --blank answers.json"};
 
 const std::array<ProofKind, 17> all_kinds{{
     {Proof::genuine, "genuine", phrase::check_genuine, errc::dossier_shows_genuine,

@@ -204,7 +204,7 @@ TEST_F(DossierReply, TheAnnexRatesEachGpuAndTheToDoListIsApart) {
   EXPECT_TRUE(page.contains("<td>A1</td><td>–</td><td>✓</td><td>✓</td>"));
   EXPECT_TRUE(page.contains("<td>B1</td><td>–</td><td>–</td><td>–</td>"));
   const std::string todo = todo_page_of(dossier, Language::english);
-  for (const char* advice : {"daymark stocktake new", "not shown for 1 of 2 GPUs", "--submitter"}) {
+  for (const char* advice : {"daymark audit new", "not shown for 1 of 2 GPUs", "--submitter"}) {
     EXPECT_TRUE(todo.contains(advice)) << advice;
     EXPECT_FALSE(page.contains(advice)) << advice;
   }

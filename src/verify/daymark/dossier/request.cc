@@ -124,8 +124,8 @@ std::string page_with_manifest(const Dossier& dossier, const Request& request) {
 std::string remake_command(const Dossier& dossier, const Request& request) {
   const std::string form =
       request.own_form && !request.form.ends_with(".json") ? "./" + request.form : request.form;
-  std::string out = fmt::format("daymark dossier --form {} --from . --as-of {}", shell_word(form),
-                                to_rfc3339(request.as_of));
+  std::string out = fmt::format("daymark audit dossier --form {} --evidence . --as-of {}",
+                                shell_word(form), to_rfc3339(request.as_of));
   for (const Digest& charter : request.trust.charters)
     out += " --trust " + to_hex(charter);
   for (const ChipId& chip : request.trust.chips)

@@ -110,7 +110,7 @@ TEST_F(DossierRequest, ADamagedManifestIsRefused) {
 TEST_F(DossierRequest, TheRemakeCommandQuotesItsValues) {
   request_.trust = {};
   EXPECT_EQ(remake_command(dossier_, request_),
-            "daymark dossier --form mine.json --from . --as-of 2026-12-25T00:00:00.250Z "
+            "daymark audit dossier --form mine.json --evidence . --as-of 2026-12-25T00:00:00.250Z "
             "--allow allowed.txt --location 1.35,103.82,500 --serials dossier-serials.csv "
             "--max-age 30d --submitter '</template><script>&' --recipient=-x "
             "--lang zh-Hans --out ../again.html");

@@ -174,7 +174,8 @@ std::string to_text(const FencePlan& plan, const FenceTask& task) {
         return site.missing.operators > 0 && !site.post;
       })) {
     out +=
-        "Some sites lack beacons, and this plan has none for them. `daymark fence compile` says "
+        "Some sites lack beacons, and this plan has none for them. `daymark order fence compile` "
+        "says "
         "what round trip they need.\n";
   }
   return out;

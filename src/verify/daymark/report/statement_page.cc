@@ -107,7 +107,7 @@ std::string render_statement_page(const billing::Statement& statement,
          list_html(notes_of(statement, language));
   return page.render(
       out +
-      fmt::format("<p>{}</p>\n<p><code>daymark usage check {} --trust FINGERPRINT</code></p>\n",
+      fmt::format("<p>{}</p>\n<p><code>daymark verify usage {} --trust FINGERPRINT</code></p>\n",
                   escape(statement_phrase::how_to_verify.format(language)), escape(proof_file)));
 }
 

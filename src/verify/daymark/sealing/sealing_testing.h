@@ -66,7 +66,7 @@ class GovernedHost {
 struct DataOwner {
   explicit DataOwner(const std::string& policy);
 
-  /// Evaluates and logs a request, as `seal release` does.
+  /// Evaluates and logs a request, as `gate seal release` does.
   [[nodiscard]] Outcome<ReleaseAnswer> answer(ByteView request, UnixMillis now,
                                               std::vector<Byte> challenge = {});
 

@@ -14,7 +14,7 @@ namespace daymark::authority {
 /// folder's lock.
 class GrantFolder {
  public:
-  /// `authority_folder` is the one of `daymark authority serve --dir`.
+  /// `authority_folder` is the one of `daymark service authority --data-dir`.
   explicit GrantFolder(const std::string& authority_folder)
       : folder_(authority_folder + "/grants") {}
 

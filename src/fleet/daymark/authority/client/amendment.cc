@@ -26,7 +26,7 @@ Outcome<void> add_service(order::CharterSpec& spec, const authority::Helper& one
   if (kind_listed(spec, one.name)) {
     return refuse(errc::usage_wrong, one.name,
                   "The charter already has a service with this name. Remove the request with "
-                  "`daymark admit --decline`.");
+                  "`daymark fleet admit --decline`.");
   }
   if (one.kind == HelperKind::beacon) {
     spec.beacons.push_back({one.name, one.name, one.key, one.place});

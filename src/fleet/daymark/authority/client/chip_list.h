@@ -1,4 +1,4 @@
-// The rows of `daymark chip list`.
+// The rows of `daymark gpu list`.
 #pragma once
 
 #include <cstdint>

@@ -82,7 +82,7 @@ Outcome<ChipMatches> query_names(const authority::AuthorityClient& server, std::
   if (body.error().error.code != errc::authority_not_found) return std::unexpected(body.error());
   return refuse(errc::usage_wrong, server.url(),
                 "This authority is too old to look up GPUs by name. Upgrade it, or use the full "
-                "chip ID from `daymark chip list --json`.");
+                "chip ID from `daymark gpu list --json`.");
 }
 
 /// Simulated GPUs have the same serial numbers on every host.
@@ -129,7 +129,7 @@ Outcome<ChipEntry> choose_chip(const ChipMatches& matches, const std::string& te
     return refuse(errc::usage_wrong, {},
                   fmt::format("No GPU has the name, serial number or chip ID prefix {}. Names have "
                               "the form HOST/gpu0. List the "
-                              "GPUs with `daymark chip list`.",
+                              "GPUs with `daymark gpu list`.",
                               sanitise(text)));
   }
   const auto rank = [&](const ChipEntry& one) { return preference_for(one, wanted); };
@@ -139,7 +139,7 @@ Outcome<ChipEntry> choose_chip(const ChipMatches& matches, const std::string& te
   if (chosen.front().state == Membership::waiting && wanted == Wanted::enrolled) {
     return refuse(errc::usage_wrong, {},
                   fmt::format("GPU {} is not enrolled yet. The parties approve it in `daymark "
-                              "inbox`, or in a trial with `daymark admit`.",
+                              "inbox`, or in a trial with `daymark fleet admit`.",
                               describe_chip(chosen.front())));
   }
   if (chosen.size() == 1 && !matches.incomplete) return chosen.front();
@@ -173,7 +173,7 @@ Outcome<std::vector<ChipEntry>> chips_of_host(const authority::AuthorityClient& 
   DAYMARK_TRY(ChipMatches matches, query_names(server, "host", host));
   if (matches.chips.empty()) {
     return refuse(errc::usage_wrong, {},
-                  fmt::format("No host called {} has reported a GPU. `daymark chip list` shows the "
+                  fmt::format("No host called {} has reported a GPU. `daymark gpu list` shows the "
                               "host of each GPU.",
                               sanitise(host)));
   }
@@ -250,7 +250,7 @@ std::string serial_warnings(const authority::AuthorityClient& server,
     } else if (one.state == Membership::enrolled && is_same_device(one, host)) {
       out += fmt::format(
           "Warning: this serial number is already enrolled as GPU {}. If its host was reinstalled, "
-          "run: daymark chip reinstall {}\n",
+          "run: daymark gpu reinstall {}\n",
           describe_chip(one), one.details.host.empty() ? "HOST" : one.details.host);
     }
   }

@@ -124,7 +124,7 @@ Outcome<order::NoticeFile> notice_for(const authority::AuthorityClient& server,
     return refuse(
         errc::usage_wrong, "--case",
         fmt::format("Specify the ID of this GPU's case. Read the case first with: daymark "
-                    "chip deny {}",
+                    "gpu deny {}",
                     to_hex(request.chip.view())));
   }
   const UnixMillis now = case_time(signing);
@@ -141,8 +141,8 @@ Outcome<order::NoticeFile> notice_for(const authority::AuthorityClient& server,
   }
   if (has_same_grounds(open->notice, notice)) return open->stored.notice;
   return refuse(errc::usage_wrong, {},
-                fmt::format("This GPU already has another case. Show it with `daymark chip deny "
-                            "{0}`, or end it with `daymark chip restore {0}`.",
+                fmt::format("This GPU already has another case. Show it with `daymark gpu deny "
+                            "{0}`, or end it with `daymark gpu restore {0}`.",
                             to_hex(request.chip.view())));
 }
 
@@ -184,7 +184,7 @@ Outcome<order::FindingFile> decision_on(const authority::AuthorityClient& server
   }
   return refuse(errc::usage_wrong, to_hex(request.chip.view()),
                 "The deadline for an appeal has passed, or the decision was not made by this "
-                "command. End the case with `daymark chip restore`, and open a new one.");
+                "command. End the case with `daymark gpu restore`, and open a new one.");
 }
 
 /// Returns false if none of the keys can decide.
@@ -357,7 +357,7 @@ std::string open_case_lines(const authority::AuthorityClient& server) {
     if (one.state == CaseState::denied) continue;
     const std::string id = to_hex(one.chip.view());
     const std::string label = chip_label(server, one.chip);
-    out += fmt::format("GPU {}: {}. For details, run: daymark chip deny {}\n",
+    out += fmt::format("GPU {}: {}. For details, run: daymark gpu deny {}\n",
                        label.empty() ? id : label, case_state_text(one.state), id);
   }
   return out;

@@ -62,7 +62,7 @@ Outcome<void> check_request(const OrderRequest& request, const order::Charter& c
   if (request.ends_denials && charter.edition < order::Edition::third) {
     return refuse(
         errc::usage_wrong, "--denials",
-        "Before edition 3 of the charter, the operator ends a denial with `daymark chip restore`.");
+        "Before edition 3 of the charter, the operator ends a denial with `daymark gpu restore`.");
   }
   if (!request.until) return {};
   if (request.kind != OrderKind::policy) {

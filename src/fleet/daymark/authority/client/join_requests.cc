@@ -111,7 +111,7 @@ Outcome<JoinRequests> select_requests(const JoinRequests& all, std::span<const s
     if (found == 0) {
       return refuse(errc::usage_wrong, name,
                     "No GPU, witness, mirror or beacon with this name is waiting to join. Run "
-                    "`daymark admit` to list the requests.");
+                    "`daymark fleet admit` to list the requests.");
     }
     if (found > 1 && allowed == Matches::exactly_one) {
       return refuse(errc::usage_wrong, name,

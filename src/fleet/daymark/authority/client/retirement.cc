@@ -64,7 +64,7 @@ Outcome<bool> plan_serial(const authority::AuthorityClient& server, Entries same
   if (std::ranges::any_of(same, is_waiting) || std::ranges::count_if(same, is_in_fleet) > 1) {
     same.push_back(newest);
     return refuse_listing(
-        "Too many GPUs have the same serial number. Use `daymark chip replace` with two of these "
+        "Too many GPUs have the same serial number. Use `daymark gpu replace` with two of these "
         "chip IDs:",
         same);
   }
@@ -86,7 +86,7 @@ Outcome<std::string> check_restrictions(const authority::AuthorityClient& server
       const char* const alternative =
           plan.admit.empty() ? ""
                              : " To admit the new chip ID and leave the old one as it is, run "
-                               "`daymark admit`.";
+                               "`daymark fleet admit`.";
       return refuse(
           errc::usage_wrong, {},
           line + " To do so and tell the signers, add --lift-restrictions." + alternative);
@@ -107,7 +107,7 @@ Outcome<void> check_already_proposed(const authority::AuthorityClient& server,
   return refuse(errc::usage_wrong, {},
                 fmt::format("The new GPU {} is already enrolled, so nothing was changed. Check its "
                             "name. If it is the replacement, release the old GPU {} with `daymark "
-                            "chip retire {}`.",
+                            "gpu retire {}`.",
                             describe_chip(plan.admit.front()), describe_chip(old_chip),
                             to_hex(old_chip.chip.view())));
 }
@@ -162,7 +162,7 @@ Outcome<RetirementPlan> plan_host_retirement(std::span<const authority::ChipEntr
   if (credentials_of(out.release).size() > 1) {
     return refuse_listing(
         "More than one installation reports this host name. Retire the GPUs by chip ID, or run "
-        "`daymark chip reinstall` if the host was reinstalled. The GPUs are:",
+        "`daymark gpu reinstall` if the host was reinstalled. The GPUs are:",
         out.release);
   }
   std::ranges::copy_if(host, std::back_inserter(out.untouched), is_waiting);
@@ -216,7 +216,7 @@ Outcome<RetirementPlan> plan_reinstallation(const authority::AuthorityClient& se
   const std::set<std::string> current = credentials_of(out.admit);
   if (current.size() > 1) {
     return refuse_listing(
-        "More than one installation reports this host name. Use `daymark chip replace` for each "
+        "More than one installation reports this host name. Use `daymark gpu replace` for each "
         "of these GPUs:",
         out.admit);
   }

@@ -314,7 +314,7 @@ Outcome<std::vector<Admission>> Admissions::waiting() {
 Outcome<void> Admissions::decline_chip(const ChipId& chip) {
   DAYMARK_TRY(const std::optional<Document> stored, find(chip));
   if (!stored) return refuse(errc::authority_not_found, "admission");
-  // A host repeats its request every few seconds, and `admit --all` would sign it.
+  // A host repeats its request every few seconds, and `fleet admit --all` would sign it.
   DAYMARK_TRY(const std::string sponsor, sponsor_of(chip));
   DAYMARK_CHECK(
       records_.put_document({DocumentKind::host, chip, bytes_from(bytes_of(declined_subject)),

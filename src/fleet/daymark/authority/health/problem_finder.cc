@@ -33,7 +33,7 @@ void find_log_problem(const ProblemNotes& notes, Problems& out) {
                  fmt::format("The authority's log {} its witnesses or mirrors, so no order or "
                              "licence can be issued.",
                              code == errc::log_behind ? "is behind" : "conflicts with"),
-                 "On the authority's machine, run `daymark down`, `daymark authority restore` and "
+                 "On the authority's machine, run `daymark down`, `daymark fleet restore` and "
                  "`daymark up`."});
 }
 
@@ -53,7 +53,7 @@ void find_geofence_problem(const ProblemNotes& notes, bool has_details, Problems
       {std::string(problem_code::batch_geofence),
        has_details ? notes.geofence_problem
                    : "A geofence in the licence terms does not suit the charter.",
-       "Replace it in the licence terms (terms.json) with one from `daymark fence compile "
+       "Replace it in the licence terms (terms.json) with one from `daymark order fence compile "
        "--fleet`, or remove it."});
 }
 
@@ -71,7 +71,7 @@ void find_signing_problems(const ProblemNotes& notes, UnixMillis now, bool has_d
   out.push_back(
       {std::string(problem_code::batch_waiting),
        fmt::format("A licence batch has been waiting for signatures since {}.", to_rfc3339(*since)),
-       "A party that may sign licences must run `daymark signer run`, or sign the batch "
+       "A party that may sign licences must run `daymark service signer`, or sign the batch "
        "from `daymark inbox`."});
 }
 
@@ -135,7 +135,7 @@ void add_silent_hosts(std::vector<SilentHost> hosts, bool has_details, ProblemRe
   }
   out.problems.push_back({std::string(problem_code::hosts_silent), message + ".",
                           "Run `daymark doctor` on each of them. If a host has left the fleet, "
-                          "run `daymark chip retire --host HOST`."});
+                          "run `daymark gpu retire --host HOST`."});
   out.silent_hosts = std::move(hosts);
 }
 
@@ -215,7 +215,7 @@ Outcome<void> find_opened_gates(Authority& authority, bool has_details, Problems
     if (!credential.empty()) message += fmt::format(" (reported with credential {})", credential);
   }
   out.push_back({std::string(problem_code::gate_opened), message + ".",
-                 "`daymark chip show GPU` shows who opened it and why. To end the opening, run "
+                 "`daymark gpu show GPU` shows who opened it and why. To end the opening, run "
                  "`daymark gate open --end` on that host."});
   return {};
 }

@@ -33,7 +33,7 @@ void add_other_parties(const order::OrderFile& from, order::OrderFile& into,
 Outcome<void> check_proposable(const ParsedFile& parsed, const Caller& caller,
                                const order::Charter& charter, UnixMillis now) {
   if (parsed.order.kind == order::OrderKind::enrol) {
-    return refuse(errc::order_kind_forbidden, "proposal", "enrol a GPU with `daymark admit`");
+    return refuse(errc::order_kind_forbidden, "proposal", "enrol a GPU with `daymark fleet admit`");
   }
   if (!caller_may_read(caller, charter, parsed.order.kind)) {
     return refuse(errc::authority_role_denied, "proposal",

@@ -42,7 +42,8 @@ struct BatchTerms {
   LicenceTerms common;
   std::map<ChipId, LicenceTerms> chips;  ///< where a chip's terms differ
   std::map<ChipId, DenialTerms> denials;
-  /// Rehearsals only: chips left out although they are in custody, which `log monitor` must catch.
+  /// Rehearsals only: chips left out although they are in custody, which `service monitor` must
+  /// catch.
   std::set<ChipId> simulated_omissions;
 };
 

@@ -283,7 +283,7 @@ Outcome<std::optional<std::uint64_t>> cosigned_entries(const std::string& direct
     out = std::max(out.value_or(0), cosigner.head.size.value);
     const Result<tlog::TreeHead> own = log.tree().head_at(cosigner.head.size);
     if (own && *own != cosigner.head) {
-      return refuse(errc::log_forked, directory, "run `daymark authority restore`");
+      return refuse(errc::log_forked, directory, "run `daymark fleet restore`");
     }
   }
   return out;

@@ -179,7 +179,7 @@ Outcome<net::HttpResponse> post_restoration(Authority& authority, const RouteCal
   if (details.denial_period) {
     return refuse(errc::authority_role_denied, to_hex(chip),
                   "only the parties that may sign a resume order can end a denial; run `daymark "
-                  "chip restore`");
+                  "gpu restore`");
   }
   DAYMARK_TRY(const bool removed, cases.remove({chip}));
   if (removed) authority.issues().hurry();

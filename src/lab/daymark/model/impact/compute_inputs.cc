@@ -22,10 +22,10 @@ Outcome<ChipLimits> find_chip_limits(const catalog::Catalog& known, const std::s
   constexpr double tera = 1e12;
   const catalog::Chip* const chip = known.named_chip(name).value_or(nullptr);
   if (chip == nullptr) {
-    return refuse(
-        errc::usage_wrong, "--chip",
-        name +
-            " is not in the catalogue. Run `daymark catalog list` to see the values for --chip.");
+    return refuse(errc::usage_wrong, "--chip",
+                  name +
+                      " is not in the catalogue. Run `daymark gpu catalog list` to see the values "
+                      "for --chip.");
   }
   const catalog::Figure peak = peak_in(*chip, precision);
   if (!peak) {

@@ -220,11 +220,11 @@ Outcome<Estimate> diversion_answer(const DiversionOptions& options) {
   } else {
     out.notes.emplace_back(
         "Add --detection (the probability that a check-in detects a diverted GPU) to estimate the "
-        "time to detection. To measure what beacons detect under attack, run `daymark redteam "
-        "location`.");
+        "time to detection. To measure what beacons detect under attack, run `daymark simulate "
+        "attacks location`.");
   }
   out.summary += ".";
-  out.notes.emplace_back("A missing GPU is not proof of diversion. See `daymark twin alarms`.");
+  out.notes.emplace_back("A missing GPU is not proof of diversion. See `daymark simulate alarms`.");
   out.plot = diversion_plot(options, sample);
   return out;
 }

@@ -226,7 +226,7 @@ Outcome<Estimate> grace_answer(const GraceOptions& options) {
       "An outage affects all GPUs at once, so do not multiply its risk by the number of GPUs. "
       "Failed renewal attempts are independent for each GPU, so do multiply that risk.",
       "Each hour of grace also lets a GPU run for another hour after its licence is no longer "
-      "renewed. See `daymark twin stop`."};
+      "renewed. See `daymark simulate stop`."};
   out.plot = grace_plot(options, outages, grace_for(options.timing, slack));
   return out;
 }

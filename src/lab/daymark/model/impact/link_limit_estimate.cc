@@ -132,7 +132,7 @@ Outcome<Estimate> estimate_link_limit(const LinkLimitQuery& query) {
   answer.closed_form =
       "6 P T / (N F mfu) + 4 L 2 (t-1)/t S / B + 2 (d-1)/d G / B, plus pipeline idle time";
   answer.simulation =
-      "each microbatch in turn, with collectives modelled as in `daymark twin collective`";
+      "each microbatch in turn, with collectives modelled as in `daymark simulate collective`";
   answer.notes = {
       "Bandwidths are one-way. A rule that counts both directions states twice the number.",
       "The parallel layout is the same with and without the limit. A different layout may lose "

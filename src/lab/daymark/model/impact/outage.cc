@@ -110,7 +110,7 @@ Outcome<Estimate> stop_answer(const StopOptions& options) {
   }
   out.notes.emplace_back(
       "The time until the first stop is also the longest outage that stops no GPU. See `daymark "
-      "twin grace`.");
+      "simulate grace`.");
   out.plot = stop_plot(times, stops);
   return out;
 }

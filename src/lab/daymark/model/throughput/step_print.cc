@@ -15,10 +15,11 @@ using nlohmann::ordered_json;
 
 constexpr double ms_of_s = 1e3;
 constexpr std::string_view step_method =
-    "compute time from a formula; each collective separately, as in `daymark twin collective`; the "
+    "compute time from a formula; each collective separately, as in `daymark simulate collective`; "
+    "the "
     "pipeline one microbatch at a time";
 constexpr std::string_view serve_method =
-    "compute and memory time from the roofline formula; collectives as in `daymark twin "
+    "compute and memory time from the roofline formula; collectives as in `daymark simulate "
     "collective`";
 
 /// One line of the breakdown.

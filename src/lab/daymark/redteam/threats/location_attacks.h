@@ -1,5 +1,5 @@
-// Runs the attacks of `daymark redteam location` and `daymark redteam stocktake`, and maps their
-// results to entries of the threat model.
+// Runs the attacks of `daymark simulate attacks location` and `daymark simulate attacks stocktake`,
+// and maps their results to entries of the threat model.
 #pragma once
 
 #include <vector>

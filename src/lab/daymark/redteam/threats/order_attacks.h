@@ -10,7 +10,7 @@
 
 namespace daymark::threats {
 
-/// Runs the attacks of `daymark redteam law` and maps them to entries of the threat model.
+/// Runs the attacks of `daymark simulate attacks law` and maps them to entries of the threat model.
 /// `progress` receives the number of finished attempts, from one thread at a time. The same seed
 /// gives the same results. Errors: those of redteam::play_attack.
 [[nodiscard]] Outcome<std::vector<AttackResult>> attack_law(

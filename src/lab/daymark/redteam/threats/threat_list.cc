@@ -27,7 +27,7 @@ constexpr std::array threat_rows = {
            "needs QEMU, which runs the whole firmware", "firmware_test"},
     Threat{"gates", "bypassing the gates",
            "depends on the machine's kernel: programs that skip the gates, and other cgroups",
-           "daymark redteam gates"},
+           "daymark simulate attacks gates"},
     Threat{"order-unlogged", "an order that was never logged", "", ""},
     Threat{"order-without-mirror", "an order that no mirror stores", "", ""},
     Threat{"order-expired", "an order logged after its expiry", "", ""},

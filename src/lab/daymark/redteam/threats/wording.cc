@@ -56,7 +56,8 @@ std::string summary_words(const ThreatReport& report) {
 }
 
 std::string command_words(const ThreatReport& report) {
-  return fmt::format("daymark redteam --all --seed {} --chips {}", report.seed, report.chips);
+  return fmt::format("daymark simulate attacks --all --seed {} --gpus {}", report.seed,
+                     report.chips);
 }
 
 std::string base_rate_words(const ThreatReport& report) {

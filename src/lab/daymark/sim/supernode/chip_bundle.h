@@ -1,4 +1,4 @@
-// Builds the evidence bundle of a simulated chip in the same way as `daymark bundle make`.
+// Builds the evidence bundle of a simulated chip in the same way as `daymark evidence bundle`.
 #pragma once
 
 #include <vector>

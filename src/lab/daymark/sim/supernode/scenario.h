@@ -1,7 +1,7 @@
-// The scenario of `daymark demo`, which runs on a simulated supernode (machine.h). The supernode is
-// licensed as one cluster, an extra chip is refused, two jobs share the cluster, a chip is moved
-// abroad, a node is suspended after a notice period, and a proof of all this is verified. Each step
-// compares what the rules promise with what the real components do.
+// The scenario of `daymark simulate supernode`, which runs on a simulated supernode (machine.h).
+// The supernode is licensed as one cluster, an extra chip is refused, two jobs share the cluster, a
+// chip is moved abroad, a node is suspended after a notice period, and a proof of all this is
+// verified. Each step compares what the rules promise with what the real components do.
 #pragma once
 
 #include <functional>

@@ -77,7 +77,7 @@ enum class Rule : std::uint8_t {
 inline constexpr std::size_t rule_count = 5;
 [[nodiscard]] std::string_view name_of(Rule rule);
 
-/// A violated guarantee. `daymark twin fleet … --only CHIP` with the same plan reproduces it.
+/// A violated guarantee. `daymark simulate fleet … --only CHIP` with the same plan reproduces it.
 struct Violation {
   Rule rule = Rule::stops_in_time;
   std::uint64_t chip = 0;

@@ -99,7 +99,7 @@ static void list(Io& io, FleetOutcome& outcome) {
   io("governor_messages", outcome.governor_messages);
   io("ideal_signatures", outcome.ideal_signatures);
   if constexpr (std::is_same_v<Io, internal::Reader>) {
-    // The output of `daymark twin fleet --json` also has a sentence, which is not needed here.
+    // The output of `daymark simulate fleet --json` also has a sentence, which is not needed here.
     std::string summary;
     io("summary", summary);
   }

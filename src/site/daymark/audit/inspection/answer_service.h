@@ -1,6 +1,6 @@
-// Answers stocktake challenges in the background of `daymark host run`.
+// Answers stocktake challenges in the background of `daymark service host`.
 //
-// Each challenge is answered by `daymark stocktake answer` in a child process. A TPM or a beacon
+// Each challenge is answered by `daymark audit answer` in a child process. A TPM or a beacon
 // that hangs then can't block the service.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Prepares the inputs and the output file of `daymark stocktake answer`. Errors name the options of
+// Prepares the inputs and the output file of `daymark audit answer`. Errors name the options of
 // that command.
 #pragma once
 

@@ -125,9 +125,10 @@ void set_exit_deadline() {
 
 int run_driver_process(std::span<const std::string> arguments) {
   if (arguments.size() < 2 || !is_control_socket(STDIN_FILENO)) {
-    fmt::print(stderr,
-               "daymark: `{}` is an internal command. To list the GPUs, run `daymark host show`.\n",
-               driver_process_command);
+    fmt::print(
+        stderr,
+        "daymark: `{}` is an internal command. To list the GPUs, run `daymark gpu readings`.\n",
+        driver_process_command);
     return 2;
   }
   ::prctl(PR_SET_NAME, "daymark-driver");

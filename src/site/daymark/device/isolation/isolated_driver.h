@@ -18,7 +18,7 @@ namespace daymark::device {
 
 // NOLINTBEGIN(readability-redundant-member-init): they allow designated initialisers to omit fields
 struct Isolation {
-  /// The installation whose `host release-driver` applies (driver_release.h). It may be empty.
+  /// The installation whose `gpu release-driver` applies (driver_release.h). It may be empty.
   std::string directory = {};
   VendorLibraries libraries = {};
   /// Without persistence mode, NVML takes several seconds for each GPU to initialise.

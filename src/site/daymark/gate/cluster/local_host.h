@@ -38,9 +38,9 @@ class LocalGpus {
   std::vector<governor::Client*> list_;
 };
 
-/// Opens or joins a job's allocation (`daymark pod open`). `here` of this machine's GPUs sign for
-/// it, by default as many as possible. Returns nothing if the configured service is down and the
-/// job may start without an allocation (PROTOCOL §12.5). Errors: those of
+/// Opens or joins a job's allocation (`daymark allocation open`). `here` of this machine's GPUs
+/// sign for it, by default as many as possible. Returns nothing if the configured service is down
+/// and the job may start without an allocation (PROTOCOL §12.5). Errors: those of
 /// configured_or_local_client, open_with_chips and local_job_check's check.
 [[nodiscard]] Outcome<std::optional<SignedAllocation>> request_allocation(
     const std::string& home, const AllocationRequest& request, std::optional<std::uint32_t> here,

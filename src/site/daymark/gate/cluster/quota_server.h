@@ -1,4 +1,4 @@
-// Runs the cluster quota service on a Unix socket and, optionally, HTTP (`daymark pod serve`).
+// Runs the cluster quota service on a Unix socket and, optionally, HTTP (`daymark service quota`).
 #pragma once
 
 #include <cstdint>

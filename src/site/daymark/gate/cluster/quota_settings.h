@@ -1,5 +1,5 @@
 // The setting that tells this machine's gates and commands which cluster quota service to use.
-// `daymark pod use` stores it as pods.json in the installation directory, `home`.
+// `daymark allocation use` stores it as pods.json in the installation directory, `home`.
 #pragma once
 
 #include <optional>
@@ -36,7 +36,7 @@ struct QuotaSettings {
 /// read_quota_settings and quota_client_for.
 [[nodiscard]] Outcome<std::optional<QuotaClient>> configured_client(const std::string& home);
 
-/// The client that `daymark pod` uses: the configured service, or else the one that runs in
+/// The client that `daymark allocation` uses: the configured service, or else the one that runs in
 /// default_service_directory. Errors: those of configured_client, errc::pod_nowhere.
 [[nodiscard]] Outcome<QuotaClient> configured_or_local_client(const std::string& home);
 

@@ -17,7 +17,7 @@ struct KeyServerOptions {
   std::function<void(const sealing::ReleaseAnswer&, const std::string& peer)> on_decision;
 };
 
-/// The key file is locked only during a request, so `daymark seal release` can run in between.
+/// The key file is locked only during a request, so `daymark gate seal release` can run in between.
 /// Not thread-safe.
 class KeyServer {
  public:

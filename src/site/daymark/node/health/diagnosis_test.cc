@@ -152,7 +152,7 @@ TEST_F(DiagnosisTest, FailingMeterIsAProblemOfTheDriverUnlessTheGpuIsAbsent) {
   EXPECT_EQ(failing(), Names{"driver"});
   gpu(1).absent = true;
   EXPECT_EQ(failing(), Names{"gpus"});
-  EXPECT_TRUE(fix().contains("daymark chip retire node2/gpu1"));
+  EXPECT_TRUE(fix().contains("daymark gpu retire node2/gpu1"));
 }
 
 TEST_F(DiagnosisTest, RevokedCredentialIsReportedOnce) {

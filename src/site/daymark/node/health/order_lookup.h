@@ -1,4 +1,4 @@
-// Looks up who signed the orders that restrict a GPU, for `daymark why`.
+// Looks up who signed the orders that restrict a GPU, for `daymark gpu why`.
 #pragma once
 
 #include <string>

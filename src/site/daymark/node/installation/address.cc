@@ -84,7 +84,7 @@ Outcome<AddressChange> move_authority(const Directory& directory, const Settings
                           (after.address == before.address || after.has_wildcard_address() ||
                            before.has_wildcard_address());
     if (!overlaps || !can_listen(after.address, 0))
-      DAYMARK_CHECK(check_ports(after, "daymark up address", request.language));
+      DAYMARK_CHECK(check_ports(after, "daymark fleet address", request.language));
     DAYMARK_CHECK(confirm_advertised(directory, before, after, ca, out));
     DAYMARK_CHECK(readdress_certificate(directory, after, SystemClock().now()));
     DAYMARK_CHECK(save_trust(directory, {{}, {}, ca}));

@@ -48,7 +48,7 @@ class Directory {
   /// (client/disclosures.h).
   [[nodiscard]] std::string disclosures() const { return client() + "/disclosures"; }
 
-  /// The state of `daymark watch`.
+  /// The state of `daymark fleet watch`.
   [[nodiscard]] std::string watch() const { return root_ + "/watch"; }
 
   /// The licence terms. The file exists only if the installation issues licences.

@@ -156,7 +156,7 @@ bool are_first_parties(const std::string& parties, const order::Charter& first) 
   });
 }
 
-/// The address of the first start is accepted after `daymark up address` too, so that a service
+/// The address of the first start is accepted after `daymark fleet address` too, so that a service
 /// whose command line was not updated still starts. The first charter has it in its witness's URL.
 Outcome<void> check_listen(const Directory& directory, const SetupOptions& options,
                            const Settings& settings, const order::Charter& first) {
@@ -178,7 +178,7 @@ Outcome<void> check_listen(const Directory& directory, const SetupOptions& optio
   return {};
 }
 
-/// Only the first start and `daymark up address` set the advertised URL and the CA.
+/// Only the first start and `daymark fleet address` set the advertised URL and the CA.
 void warn_about_old_address(const Directory& directory, const SetupOptions& options,
                             const Settings& settings) {
   Settings asked = settings;
@@ -192,7 +192,7 @@ void warn_about_old_address(const Directory& directory, const SetupOptions& opti
   if (settings.verification == Verification::pin ||
       read_ca_option(options.tls_ca).value_or(saved->tls_ca) != saved->tls_ca) {
     write_log(LogLevel::warning, "up",
-              "--tls-ca differs from the saved CA, which is used instead; `daymark up address "
+              "--tls-ca differs from the saved CA, which is used instead; `daymark fleet address "
               "--tls-ca` changes it");
   }
 }
@@ -256,7 +256,7 @@ Outcome<void> join_again(const Directory& directory, const SetupOptions& options
   if (token.authority != settings.authority()) {
     write_log(LogLevel::warning, "up",
               "the join token has another address than " + settings.authority() +
-                  ", which is used instead; `daymark up address` changes it");
+                  ", which is used instead; `daymark fleet address` changes it");
   }
   token.authority = settings.authority();
   return rejoin_fleet(directory, token, random);

@@ -31,7 +31,7 @@ struct HostOptions {
 [[nodiscard]] Outcome<void> save_host_options(const Directory& directory,
                                               const HostOptions& options);
 
-/// The arguments for `daymark host run`.
+/// The arguments for `daymark service host`.
 [[nodiscard]] std::vector<std::string> host_arguments(const HostOptions& options);
 
 }  // namespace daymark::installation

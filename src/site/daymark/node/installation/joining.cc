@@ -34,7 +34,7 @@ Outcome<std::vector<Byte>> check_server(const JoinToken& token, const net::TlsTr
     return std::vector<Byte>(charter.begin(), charter.end());
   }
   return refuse(errc::installation_charter, token.authority,
-                "create a new token with `daymark up token`");
+                "create a new token with `daymark fleet token`");
 }
 
 /// Only status 401 means that the token is at fault.

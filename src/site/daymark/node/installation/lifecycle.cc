@@ -188,7 +188,7 @@ class Run {
     } else {
       out.problems.push_back({"authority_unreachable",
                               "The authority at " + context_.authority + " does not respond." + why,
-                              "If it has moved, run `daymark up address URL` on this machine."});
+                              "If it has moved, run `daymark fleet address URL` on this machine."});
     }
     const bool signs = std::ranges::find(out.services, "signer") != out.services.end();
     if (options_.licenses) out.limited_from = wait_for_licences(signs && out.problems.empty());
@@ -199,8 +199,8 @@ class Run {
   }
 
   /// Each GPU asks for its enrolment separately. If the start were reported before all have asked,
-  /// a `daymark admit --all` that follows it would admit only some of them. The authority stores a
-  /// GPU's name only after its request, so the names show when all requests have arrived.
+  /// a `daymark fleet admit --all` that follows it would admit only some of them. The authority
+  /// stores a GPU's name only after its request, so the names show when all requests have arrived.
   void wait_for_enrolment_requests() const {
     const authority::AuthorityClient server = client(directory_.credential("agent"));
     for (unsigned i = 0; i < polls_for_requests; ++i) {

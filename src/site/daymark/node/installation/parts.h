@@ -16,7 +16,7 @@ struct PartOptions {
   std::string clock_file;  ///< For simulations only. May be empty.
   std::string log_vkey;    ///< The verifier key of the fleet's log.
   bool licenses = false;   ///< Whether the authority issues licences.
-  /// Extra arguments for `host run`.
+  /// Extra arguments for `service host`.
   std::vector<std::string> host = {};  // NOLINT(readability-redundant-member-init)
 };
 

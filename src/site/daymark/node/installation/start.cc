@@ -177,7 +177,8 @@ class Start {
     const TickMillis began = tick();
     while (!can_listen(settings_.address, settings_.port)) {
       if (tick() - began > port_timeout) {
-        return std::unexpected(port_failure(settings_, 0, "daymark up address", Language::english));
+        return std::unexpected(
+            port_failure(settings_, 0, "daymark fleet address", Language::english));
       }
       if (peers_.pause(ready_poll_interval)) return refuse(errc::interrupted, "authority");
     }
@@ -242,7 +243,7 @@ class Start {
     }
     DAYMARK_CHECK(mark_pending(directory_, chip.name,
                                reason + " The parties sign in `daymark inbox`. On a machine that "
-                                        "has their keys, run `daymark admit`."));
+                                        "has their keys, run `daymark fleet admit`."));
     return out;
   }
 

@@ -124,7 +124,7 @@ Outcome<void> remove_matching(const Path& root, const Path& pattern) {
   return {};
 }
 
-/// The directories that `daymark authority restore` set aside.
+/// The directories that `daymark fleet restore` set aside.
 std::vector<Path> replaced_authorities(const Directory& directory) {
   constexpr std::string_view prefix = "authority.replaced-";
   std::vector<Path> out = matching_paths(directory.part(prefix) + "?*");
@@ -164,7 +164,7 @@ void add_gpu_losses(const Directory& directory, const Settings& settings, std::v
   if (!enrolled.empty()) {
     out.push_back(
         {"gpus", fmt::format("The keys and state of enrolled GPUs: {}. They stay in the "
-                             "fleet's records until they are released with `daymark chip retire`.",
+                             "fleet's records until they are released with `daymark gpu retire`.",
                              fmt::join(enrolled, ", "))});
   }
   if (!metered.empty()) {
@@ -191,7 +191,7 @@ void add_fleet_losses(const Directory& directory, std::vector<Loss>& out) {
     out.push_back(
         {"log",
          "The authority's log and database. Without them, no GPU in the fleet "
-         "gets another licence or order. Save them with `daymark authority backup --with-keys`."});
+         "gets another licence or order. Save them with `daymark fleet backup --with-keys`."});
   }
   for (const Path& path : replaced_authorities(directory)) {
     out.push_back({"log", "The authority's log and database from before a restore, in " +
@@ -220,7 +220,7 @@ void add_service_loss(const Directory& directory, const Settings& settings,
     out.push_back(
         {"charter",
          fmt::format("This machine's {}. If it was admitted, it stays in the charter "
-                     "until the parties replace it with `daymark admit NEW --replace {}`.",
+                     "until the parties replace it with `daymark fleet admit NEW --replace {}`.",
                      role, keys ? keys->name : "OLD")});
   }
 }

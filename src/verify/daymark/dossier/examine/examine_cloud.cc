@@ -90,7 +90,7 @@ void add_cloud_findings(const CloudAnswer& answer, Context& context, Exhibit& ou
 }
 
 std::string cloud_command(const CloudAnswer& answer) {
-  std::string out = "daymark evidence verify";
+  std::string out = "daymark verify evidence";
   for (const std::string& file : answer.files)
     out += " " + shell_word(file);
   if (answer.nonce) out += " --nonce " + to_hex(*answer.nonce);

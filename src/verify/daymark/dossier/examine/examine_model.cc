@@ -25,7 +25,7 @@ void examine_model(const evidence::NamedContent& file, const Context& context, E
     support(finding, context.equipment.subject(),
             evidence::Basis::reported(evidence::Source::third_party, Level::host_signed, {}));
     out.findings.push_back(std::move(finding));
-    out.command = "daymark model verify MODEL --bundle " + shell_word(file.name);
+    out.command = "daymark verify model MODEL --model-signature " + shell_word(file.name);
     name_file(out, "--key", key.file);
     return;
   }

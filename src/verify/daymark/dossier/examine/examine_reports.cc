@@ -73,7 +73,7 @@ class ReportExaminer {
   }
 
   void add_command(const Verdicts& verdicts, Exhibit& out) const {
-    out.command = "daymark evidence verify " + shell_word(file_.name);
+    out.command = "daymark verify evidence " + shell_word(file_.name);
     if (chain_ != nullptr) name_file(out, "--chain", chain_->name);
     for (const EvidenceVerdict& verdict : verdicts)
       name_references(verdict, out);

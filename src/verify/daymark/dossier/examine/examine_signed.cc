@@ -137,7 +137,7 @@ Serials add_described(const evidence::HostDescription& host, Equipment& equipmen
 }  // namespace
 
 void examine_tpm(const NamedContent& file, const Context& context, Exhibit& out) {
-  out.command = "daymark evidence verify " + shell_word(file.name);
+  out.command = "daymark verify evidence " + shell_word(file.name);
   Question question = question_at(context);
   add_tpm_parts(file.name, context, question, out);
   KeySearch trial(file, context, std::move(question));
@@ -146,7 +146,7 @@ void examine_tpm(const NamedContent& file, const Context& context, Exhibit& out)
 }
 
 void examine_host_description(const NamedContent& file, Context& context, Exhibit& out) {
-  out.command = "daymark evidence verify " + shell_word(file.name);
+  out.command = "daymark verify evidence " + shell_word(file.name);
   Question question = question_at(context);
   if (const SupportingFile* const quote = context.beside(file.name, FileKind::tpm_statement)) {
     question.tpm_parts.quote = quote->content;
@@ -175,7 +175,7 @@ void examine_host_description(const NamedContent& file, Context& context, Exhibi
 }
 
 void examine_token(const NamedContent& file, const Context& context, Exhibit& out) {
-  out.command = "daymark evidence verify " + shell_word(file.name);
+  out.command = "daymark verify evidence " + shell_word(file.name);
   KeySearch trial(file, context, question_at(context));
   const auto verdict = trial.judge(use_verifying_key);
   // A CoRIM contains reference values, not evidence.
@@ -185,7 +185,7 @@ void examine_token(const NamedContent& file, const Context& context, Exhibit& ou
 }
 
 void examine_governor(const NamedContent& file, const Context& context, Exhibit& out) {
-  out.command = "daymark evidence verify " + shell_word(file.name);
+  out.command = "daymark verify evidence " + shell_word(file.name);
   Question question = question_at(context);
   question.references = context.references;
   Outcome<std::vector<EvidenceVerdict>> verdicts = context.verifier.verify(file, question);

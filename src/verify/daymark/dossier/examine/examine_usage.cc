@@ -50,7 +50,7 @@ std::string all_ids_of(const usage::UsageProof& proof) {
 }  // namespace
 
 void examine_usage(const NamedContent& file, const Context& context, Exhibit& out) {
-  out.command = "daymark usage check " + shell_word(file.name);
+  out.command = "daymark verify usage " + shell_word(file.name);
   const auto proof = usage::verify_usage_proof(file.content);
   if (!proof) {
     out.findings.push_back(finding_of(Proof::usage, Bearing::denies, proof.error().code));

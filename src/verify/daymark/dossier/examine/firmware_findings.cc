@@ -10,7 +10,7 @@ namespace {
 
 using evidence::Basis;
 
-/// `daymark evidence compare` names all of them.
+/// `daymark audit firmware` names all of them.
 constexpr std::size_t odd_gpus_shown_max = 16;
 
 void name_odd_gpu(const measurements::Member& member, Finding& finding) {

@@ -193,7 +193,7 @@ void Stocktakes::finish_one(Stocktake& stocktake, Exhibit& out) const {
   }
   const StocktakeResult result = (*std::move(stocktake.judge)).finish();
   add_or_postpone(result, context_, out);
-  out.command = "daymark stocktake judge " + shell_word(out.name);
+  out.command = "daymark audit compare " + shell_word(out.name);
   if (stocktake.answers.size() > answers_named_max) stocktake.answers = {"."};
   for (const std::string& answer : stocktake.answers)
     out.command += " " + shell_word(answer);
@@ -243,7 +243,7 @@ void exclude_later_stocktakes(const Context& context) {
 }
 
 void examine_stocktake_record(const NamedContent& file, Context& context, Exhibit& out) {
-  out.command = "daymark stocktake judge " + shell_word(file.name);
+  out.command = "daymark audit compare " + shell_word(file.name);
   const auto record = stocktake::parse_record(file.content);
   if (record && record->head.rehearsal && !context.given.simulation) {
     out.findings.push_back(finding_of(Proof::stocktake, Bearing::open, errc::dossier_rehearsal));

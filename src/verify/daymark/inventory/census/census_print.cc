@@ -115,7 +115,7 @@ std::string to_text(const Census& census, std::size_t rows_most) {
     out += fmt::format("  … and {} more; use --csv FILE to list all\n", left - rows_most);
   out += "\n" + internal::rate_words(census.rate) + "\n";
   if (census.contradictions > 0) {
-    out += fmt::format("{} between the inventory lists; run `daymark fleet import` for details\n",
+    out += fmt::format("{} between the inventory lists; run `daymark audit import` for details\n",
                        counted(census.contradictions, "contradiction"));
   }
   return out;

@@ -1,4 +1,4 @@
-// The file in which `daymark fleet import --apply` stores a fleet's lists.
+// The file in which `daymark audit import --apply` stores a fleet's lists.
 //
 //   file  = ["daymark fleet lists v1", [* list]]
 //   list  = [file, kind, signer, taken, [* entry]]

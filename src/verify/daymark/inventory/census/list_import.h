@@ -1,4 +1,4 @@
-// The steps of `daymark fleet import`. Errors name the options of that command.
+// The steps of `daymark audit import`. Errors name the options of that command.
 #pragma once
 
 #include <functional>

@@ -1,4 +1,4 @@
-// Runs the comparison of compare.h on files, as `daymark stocktake judge` does.
+// Runs the comparison of compare.h on files, as `daymark audit compare` does.
 #pragma once
 
 #include <optional>

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 using FileBytes = std::vector<Byte>;
 
 constexpr std::string_view answer_extension = ".answer";
-constexpr const char* judge_example = "daymark stocktake judge site.challenge *.answer";
+constexpr const char* judge_example = "daymark audit compare site.challenge *.answer";
 /// This is enough to recognise every kind of stocktake file.
 constexpr std::size_t first_bytes = 64;
 

@@ -1,4 +1,4 @@
-// Creates the challenge and the auditor's list from an inventory list, as `daymark stocktake new`
+// Creates the challenge and the auditor's list from an inventory list, as `daymark audit new`
 // does. Errors name the options of that command.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Parses the sites and beacons that `daymark stocktake new` takes as --site and --beacon.
+// Parses the sites and beacons that `daymark audit new` takes as --site and --beacon.
 #pragma once
 
 #include <string>

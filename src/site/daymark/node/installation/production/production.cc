@@ -109,7 +109,8 @@ class ProductionPlanner {
     const auto unmet = [&](std::string text) {
       return ChecklistItem{
           name, false, std::move(text),
-          fmt::format("On the {0}'s own machine, run `daymark keygen {0} --spare`. Copy {0}.pub "
+          fmt::format("On the {0}'s own machine, run `daymark charter keygen {0} --with-spare`. "
+                      "Copy {0}.pub "
                       "and {0}-spare.pub to {1}.",
                       name,
                       request_.parties.empty() ? "a directory, and pass it with --parties"
@@ -191,7 +192,7 @@ class ProductionPlanner {
     if (const auto own = net::parse_url(facts_.authority); own && net::is_loopback(*own)) {
       plan_.notes.emplace_back(
           "The authority listens on loopback, so services that joined it probably run on this "
-          "machine too. To let other machines join, run `daymark up address HOST:PORT`.");
+          "machine too. To let other machines join, run `daymark fleet address HOST:PORT`.");
     }
     for (const Helper& one : added) {
       if (one.kind == authority::HelperKind::beacon && one.place == order::PlaceE7{}) {
@@ -259,7 +260,7 @@ class ProductionPlanner {
                       {}};
     if (!out.met) {
       out.fix = fmt::format(
-          "For each of {0} more, run `daymark up token --as {1}` here. Its operator then runs "
+          "For each of {0} more, run `daymark fleet token --as {1}` here. Its operator then runs "
           "`daymark up --join TOKEN --as {1} --listen HOST:PORT{2}`.",
           need - have, role, role == "beacon" ? " --location LAT,LON" : "");
     }
@@ -270,7 +271,7 @@ class ProductionPlanner {
     plan_.checklist.push_back(
         {"reachable", false, fmt::format("{} does not respond at {}.", name, address),
          fmt::format("Run `daymark up` on its machine and check the firewall, or run `daymark "
-                     "admit --decline {}` here.",
+                     "fleet admit --decline {}` here.",
                      name)});
   }
 
@@ -294,7 +295,7 @@ class ProductionPlanner {
       plan_.checklist.push_back(
           {"charter", false, describe(next.error()),
            fmt::format("Give each party its own keys. A charter has room for {} beacons and 4 KiB; "
-                       "remove surplus services with `daymark admit --decline NAME`.",
+                       "remove surplus services with `daymark fleet admit --decline NAME`.",
                        order::beacons_max)});
       return {};
     }
