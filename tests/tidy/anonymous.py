@@ -90,6 +90,9 @@ class Targets:
             folder, name = folder.replace("chip", "host", 1), "*_test" if name.endswith("_test.cc") else "*_chip"
         if folder.startswith("cmd/daymark/"):
             folder = "cmd/daymark"
+        while folder.startswith("src/") and not (self.root / folder / "CMakeLists.txt").is_file():
+            folder, _, below = folder.rpartition("/")
+            name = f"{below}/{name}"
         if folder not in self.folders:
             lists = self.root / folder / "CMakeLists.txt"
             self.folders[folder] = self.read(lists.read_text() if lists.is_file() else "")

@@ -3,7 +3,7 @@
 Module order without upward edges or cycles, reserved modules, file <= 600 lines, function <= 60,
 nesting <= 3, parameters <= 5, line <= 100 columns, no left-over markers, no absolute machine paths,
 no name in anonymous namespaces of two sources of one target, no file named that does not exist,
-no private word in the manual or in a message.
+no private word or released spelling in the manual or in a message, and the rules of structure.py.
 Prints each breach as FILE:LINE: rule and ends with "N passed, M failed".
 """
 import functools
@@ -15,6 +15,8 @@ import sys
 from anonymous import Clashes
 from named_files import NamedFiles
 from private_words import check_private_words
+from spellings import check_spellings
+from structure import HeaderUsers, check_json, crowded_directories
 
 FILE_LINES, FUNCTION_LINES, NESTING, PARAMETERS, COLUMNS = 600, 60, 3, 5, 100
 # The order in which src/CMakeLists.txt names them.
@@ -233,6 +235,7 @@ def main():
     graph, clashes = {}, Clashes(root)
     names = tracked(root)
     files = NamedFiles(root, names)
+    headers = HeaderUsers(root, lambda name: library_of(in_module(name) or [name.split("/")[0]]))
     for name in names:
         if name.startswith(("build/", "out/", "data/", "tests/vectors/")):
             continue
@@ -241,17 +244,21 @@ def main():
         except UnicodeDecodeError:
             continue
         code = name.endswith((".h", ".cc", ".c"))
-        breaches = [*check_words(name, text), *check_private_words(name, text)]
+        breaches = [*check_words(name, text), *check_private_words(name, text), *check_spellings(name, text)]
         if name.endswith((".h", ".cc", ".c", ".md", ".py", ".sh")):
             breaches += files.check(name, text)
         if code:
             breaches += list(check_shape(name, text)) + list(check_order(name, text)) + list(check_folders(name, text)) + list(check_reserved(name, text))
-            breaches += [*clashes.check(name, stripped(text)), *check_signing(name, text)]
+            breaches += [*clashes.check(name, stripped(text)), *check_signing(name, text), *check_json(name, stripped(text))]
+            headers.add(name, text)
             graph["/".join(["daymark", *in_module(name)]) if in_module(name) else name] = [m.group(1) for m in INCLUDE.finditer(text)]
         for line, rule in breaches:
             print(f"{name}:{line}: {rule}")
         failed += len(breaches)
         passed += not breaches
+    for breach in (*crowded_directories(names), *headers.breaches()):
+        print(breach)
+        failed += 1
     if cycle := cycles(graph):
         print("include cycle: " + " -> ".join(cycle))
         failed += 1
