@@ -45,6 +45,13 @@ start_alertmanager() {
 
 catch_up() { daymark clock advance 0s; }
 
+fails_with() { # STATUS PATTERN COMMAND…
+  local output status=0
+  output=$("${@:3}" 2>&1) || status=$?
+  echo "$output"
+  [ "$status" = "$1" ] && grep -q "$2" <<<"$output"
+}
+
 # Counts the commands that the reader types on all machines, and the simulated hours.
 start_counting() {
   counted_commands=$(wc -l <"$GUIDE_SCRATCH/history")
@@ -67,13 +74,25 @@ copy_case() { # GPU
   case=$(daymark chip deny "$1" --key "$own_key" --json | jq -er .case)
 }
 
-# Whether COUNT lines of the status match after the next batch of licences. The authority drafts one at most once an hour.
-licences_show() { # PATTERN COUNT
+sign_all() { # KIND
+  # shellcheck disable=SC2086 # Each ID is an argument.
+  copy_ids "$1" && daymark inbox sign $ids
+}
+# shellcheck disable=SC2034 # The page uses the variable.
+copy_notified_order() {
+  grep 'suspend order for hub/gpu1 .* Reason: Export review' events.txt && grep 'the suspension ends at' events.txt &&
+    order=$(curl -s 127.0.0.1:9093/api/v2/alerts | jq -er '.[].labels | select(.kind == "restriction").subject')
+}
+
+# Whether COUNT lines of the status match after the clock has advanced.
+status_shows() { # PATTERN COUNT [DURATION]
   local table
-  daymark clock advance 61m && table=$(daymark status) || return
+  daymark clock advance "${3:-0s}" && table=$(daymark status) || return
   echo "$table"
   [ "$(grep -c "$1" <<<"$table")" = "$2" ]
 }
+# The authority drafts a batch of licences at most once an hour.
+licences_show() { status_shows "$1" "$2" 61m; }
 were_renewed() { licences_show ' licensed .*licence ends in 6 d' "$1"; }
 got_first_licences() { licences_show 'new licence takes effect' "$1"; }
 
@@ -87,7 +106,36 @@ holds_no_party_key() {
   hashes=$(find ~ -type f -size -8 -exec sha256sum {} +) && ! grep -Ff <(cut -c1-64 "$GUIDE_SCRATCH/party-keys") <<<"$hashes"
 }
 
+# A reader's mistakes are refused, and change nothing.
+refuses_missing_keys() { ! daymark up production --parties . && test ! -e .daymark/parties; }
+refuses_other_key() {
+  daymark keygen other && fails_with 2 'revision 2, does not list this key' daymark inbox sign "$ids" --key other.key
+}
+suspension_is_unsigned() { daymark inbox --json | jq -e '[.items[] | select(.kind == "suspend") | .signed_by] == [[]]'; }
+refuses_unknown_gpu() {
+  fails_with 2 'No GPU has the name' daymark chip retire hub/gpu7 && daymark inbox --json | jq -e 'all(.items[]; .kind != "release")'
+}
+
+finds_stopped_service() { daymark down && fails_with 1 'Daymark is not running' daymark doctor && daymark up --detach; }
+all_are_metered() { catch_up && daymark status --json | jq -e 'all(.chips[]; .not_metered == null)'; }
+
+# The GPU keeps working during the notice period, and the host's other GPU is still renewed afterwards.
+denial_takes_effect() {
+  status_shows '^gpu0 .* licensed .*was denied' 1 && catch_up && daymark chip deny hub/gpu0 --json | jq -e .in_batch &&
+    daymark clock advance 7d && were_renewed 1 && status_shows '^gpu0 .* lapsed .*was denied' 1
+}
+
+# An order and a batch of licences are logged after the backup, and the restore must recover the order.
+propose_second_suspension() { daymark order draft suspend --chip hub/gpu1 --for 2d --reason "Second review" --propose; }
+count_batches() { batches=$(grep -c issued signer.log); }
+issued_another_batch() { catch_up && (($(grep -c issued signer.log) > batches)); }
+is_restored() { catch_up && daymark doctor && daymark chip show hub/gpu1 --json | jq -e .suspension; }
+
 processes_here() { pgrep --count --ns $$ --nslist net --exact daymark; }
+keeps_data_without_consent() {
+  fails_with 2 'usage records of gpu0, gpu1' daymark uninstall && test -e .daymark && (($(processes_here) > 0))
+}
+is_uninstalled() { test ! -e .daymark && test "$(processes_here)" = 0; }
 
 # A job that runs until the GPU's ledger has a record of it.
 write_training_script() {
@@ -107,4 +155,9 @@ install_previous_release() {
   GUIDE_CLOCK=$GUIDE_SCRATCH/$HOSTNAME.clock
   echo $((($(date -ud "$(<stored-at)" +%s) + 60 - $(date +%s)) * 1000)) >"$GUIDE_CLOCK"
   plug_in_gpus 1650001 1650002
+}
+kept_ids_and_usage() {
+  local usage
+  status_shows '0ba20352f927\|5942a72e00b4' 2 && usage=$(daymark usage report --by account | tr -s ' ') &&
+    grep 'chemistry 0.07 0.001 221 36705' <<<"$usage" && grep 'physics 0.04 0.001 147 18501' <<<"$usage"
 }
