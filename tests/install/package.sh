@@ -21,12 +21,13 @@ query() { rpm --dbpath "$work/rpmdb" --query --package "$@" "$rpm"; }
 
 for file in bin/{daymark,daymark-twin} lib/daymark/{spank_gate.so,libnccl-tuner-daymark.so} libexec/daymark/{setup,gpu-access} \
   lib/systemd/system/daymark{,-gate,-gate-pin,-pods,-ranks,-groups}.service \
-  lib/systemd/system-generators/daymark-generator share/man/man1/daymark{,-up,-stocktake}.1 \
+  lib/systemd/system-generators/daymark-generator share/man/man1/daymark{,-up,-audit}.1 \
   share/bash-completion/completions/daymark share/containers/oci/hooks.d/daymark.json \
   share/daymark/{console.html,monitoring/alerts.yml,monitoring/grafana.json,systemd/slice.conf,kubernetes/kustomization.yaml} \
   share/daymark/{slurm/prolog.sh,slurm/epilog.sh,slurm/job_submit.lua,slurm/spank_gate.cc,telemetry/h100_nanogpt_baseline.csv} \
   share/daymark/slurm/{install,install_{conf,files,plugin}.sh,{job,node}_gres.sh,{job_gres,host_list}.awk} \
   share/daymark/ansible/{slurm.yml,roles/daymark/tasks/main.yml} \
+  share/doc/daymark/html/{index.html,search.html,sections.js,guides/usage-statement.html,pictures/parts.svg} \
   share/licenses/daymark/{LICENSE,THIRD-PARTY.txt,sbom.cdx.json}; do
   check "the tarball lacks $file" has "$file"
 done
