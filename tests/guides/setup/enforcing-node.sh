@@ -10,13 +10,13 @@ start_enforcing() {
   mkdir "$DAYMARK_HOME"
   echo '{"validity_s": 604800, "allowance_teraops": 100000000000, "cluster_max": 1}' >"$DAYMARK_HOME/terms.json"
   echo 0 >"$clock"
-  daymark --clock-file "$clock" up --detach --enforce --chips simulated:2 || return
-  daymark clock advance 73h --clock-file "$clock" || return
+  daymark --clock-file "$clock" up --detach --enforce --gpu-source simulated:2 || return
+  daymark simulate clock advance 73h --clock-file "$clock" || return
   all_gpus '.state == "licensed"'
 }
 all_gpus() { # FILTER
   local gpu
-  for gpu in gpu0 gpu1; do daymark status --chip $gpu --json | jq -e "$1" || return; done
+  for gpu in gpu0 gpu1; do daymark status --gpu $gpu --json | jq -e "$1" || return; done
 }
 
 # Lays out the files of the Debian package in a mount namespace with private copies of /etc, /usr, /var/lib and /run. The page's

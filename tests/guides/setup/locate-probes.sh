@@ -2,4 +2,4 @@
 # A running fleet, and the mocks of the probe networks in the source directory.
 ln -s "$GUIDE_SOURCE/tests" .
 export PYTHONDONTWRITEBYTECODE=1
-daymark up --detach --chips simulated:2
+daymark up --detach --gpu-source simulated:2

@@ -43,7 +43,7 @@ start_alertmanager() {
     --cluster.listen-address '' 2>alertmanager.log &
 }
 
-catch_up() { daymark clock advance 0s; }
+catch_up() { daymark simulate clock advance 0s; }
 
 fails_with() { # STATUS PATTERN COMMAND…
   local output status=0
@@ -71,7 +71,7 @@ copy_ids() { # KIND…
 }
 # shellcheck disable=SC2034 # The page uses the variable.
 copy_case() { # GPU
-  case=$(daymark chip deny "$1" --key "$own_key" --json | jq -er .case)
+  case=$(daymark gpu deny "$1" --key "$own_key" --json | jq -er .case)
 }
 
 sign_all() { # KIND
@@ -87,7 +87,7 @@ copy_notified_order() {
 # Whether COUNT lines of the status match after the clock has advanced.
 status_shows() { # PATTERN COUNT [DURATION]
   local table
-  daymark clock advance "${3:-0s}" && table=$(daymark status) || return
+  daymark simulate clock advance "${3:-0s}" && table=$(daymark status) || return
   echo "$table"
   [ "$(grep -c "$1" <<<"$table")" = "$2" ]
 }
@@ -107,13 +107,13 @@ holds_no_party_key() {
 }
 
 # A reader's mistakes are refused, and change nothing.
-refuses_missing_keys() { ! daymark up production --parties . && test ! -e .daymark/parties; }
+refuses_missing_keys() { ! daymark fleet production --parties . && test ! -e .daymark/parties; }
 refuses_other_key() {
-  daymark keygen other && fails_with 2 'revision 2, does not list this key' daymark inbox sign "$ids" --key other.key
+  daymark charter keygen other && fails_with 2 'revision 2, does not list this key' daymark inbox sign "$ids" --key other.key
 }
 suspension_is_unsigned() { daymark inbox --json | jq -e '[.items[] | select(.kind == "suspend") | .signed_by] == [[]]'; }
 refuses_unknown_gpu() {
-  fails_with 2 'No GPU has the name' daymark chip retire hub/gpu7 && daymark inbox --json | jq -e 'all(.items[]; .kind != "release")'
+  fails_with 2 'No GPU has the name' daymark gpu retire hub/gpu7 && daymark inbox --json | jq -e 'all(.items[]; .kind != "release")'
 }
 
 finds_stopped_service() { daymark down && fails_with 1 'Daymark is not running' daymark doctor && daymark up --detach; }
@@ -121,19 +121,19 @@ all_are_metered() { catch_up && daymark status --json | jq -e 'all(.chips[]; .no
 
 # The GPU keeps working during the notice period, and the host's other GPU is still renewed afterwards.
 denial_takes_effect() {
-  status_shows '^gpu0 .* licensed .*was denied' 1 && catch_up && daymark chip deny hub/gpu0 --json | jq -e .in_batch &&
-    daymark clock advance 7d && were_renewed 1 && status_shows '^gpu0 .* lapsed .*was denied' 1
+  status_shows '^gpu0 .* licensed .*was denied' 1 && catch_up && daymark gpu deny hub/gpu0 --json | jq -e .in_batch &&
+    daymark simulate clock advance 7d && were_renewed 1 && status_shows '^gpu0 .* lapsed .*was denied' 1
 }
 
 # An order and a batch of licences are logged after the backup, and the restore must recover the order.
-propose_second_suspension() { daymark order draft suspend --chip hub/gpu1 --for 2d --reason "Second review" --propose; }
+propose_second_suspension() { daymark order draft suspend --gpu hub/gpu1 --for 2d --reason "Second review" --propose; }
 count_batches() { batches=$(grep -c issued signer.log); }
 issued_another_batch() { catch_up && (($(grep -c issued signer.log) > batches)); }
-is_restored() { catch_up && daymark doctor && daymark chip show hub/gpu1 --json | jq -e .suspension; }
+is_restored() { catch_up && daymark doctor && daymark gpu show hub/gpu1 --json | jq -e .suspension; }
 
 processes_here() { pgrep --count --ns $$ --nslist net --exact daymark; }
 keeps_data_without_consent() {
-  fails_with 2 'usage records of gpu0, gpu1' daymark uninstall && test -e .daymark && (($(processes_here) > 0))
+  fails_with 2 'usage records of gpu0, gpu1' daymark fleet uninstall && test -e .daymark && (($(processes_here) > 0))
 }
 is_uninstalled() { test ! -e .daymark && test "$(processes_here)" = 0; }
 
@@ -142,7 +142,7 @@ write_training_script() {
   cat >train <<END
 #!/bin/bash
 echo "training on \$CUDA_VISIBLE_DEVICES"
-until daymark usage report --by account 2>&1 | grep -q physics; do daymark clock advance 1m >/dev/null || exit; done
+until daymark usage report --by account 2>&1 | grep -q physics; do daymark simulate clock advance 1m >/dev/null || exit; done
 END
   chmod +x train
 }
