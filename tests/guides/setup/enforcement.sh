@@ -14,7 +14,7 @@ export DAYMARK_JOBS=$GUIDE_SCRATCH/jobs
 # shellcheck source=tests/program/checks.sh
 . "$GUIDE_SOURCE/tests/program/checks.sh"
 probe() { DAYMARK_HOME=$GUIDE_SCRATCH/probe daymark "$@"; }
-probe up --detach --chips simulated:1
+probe up --detach --gpu-source simulated:1
 DAYMARK_HOME=$GUIDE_SCRATCH/probe daymark gate enforce --slice "$guide_cgroup" --devices /dev/fuse 2>"$GUIDE_SCRATCH/probe.log" &
 probing=$!
 attached_or_failed() { probe gate enforce --show --slice "$guide_cgroup" || ! kill -0 "$probing"; }

@@ -126,7 +126,7 @@ denial_takes_effect() {
 }
 
 # An order and a batch of licences are logged after the backup, and the restore must recover the order.
-propose_second_suspension() { daymark order draft suspend --gpu hub/gpu1 --for 2d --reason "Second review" --propose; }
+propose_second_suspension() { daymark gpu suspend hub/gpu1 --for 2d --reason "Second review"; }
 count_batches() { batches=$(grep -c issued signer.log); }
 issued_another_batch() { catch_up && (($(grep -c issued signer.log) > batches)); }
 is_restored() { catch_up && daymark doctor && daymark gpu show hub/gpu1 --json | jq -e .suspension; }
