@@ -4,7 +4,7 @@
 set(optional_names allocation/ audit/ common/answer_printer common/inventory_input evidence/fetch fleet/watch
   gate/ask gate/container gate/enforce gate/holders gate/job gate/seal/ gate/unseal/ gate/webhook gpu/catalog/ gpu/return
   locate/probe locate/records locate/respond service/host_stocktake service/key_release service/monitor service/quota
-  usage/classify verify/file_kind_optional)
+  usage/classify verify/documents verify/file_kind_optional)
 # The demo runs only these simulations.
 set(core_simulations clock distance log_load report)
 list(JOIN core_simulations "|" core_pattern)

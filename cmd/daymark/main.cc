@@ -58,7 +58,7 @@ Failure usage_error(const CLI::App& app, const std::string& problem, const Words
   const std::string advice = meant.empty()
                                  ? common_phrase::see_help.format(language, full_name(*reached))
                                  : common_phrase::did_you_mean.format(language, meant);
-  return {errc::usage_wrong, "", parser_sentence(problem, language) + advice};
+  return {errc::usage_wrong, "", problem + advice};
 }
 
 /// Rewrites `help COMMAND` to `COMMAND --help`. Returns false for any other command.
@@ -86,7 +86,8 @@ int run_command_line(Words words) {
   Session session;
   session.add_options(app);
   const bool is_help_command = take_help_command(words);
-  words = resolve_verify(std::move(words));
+  const VerifyCommand verify = resolve_verify(std::move(words));
+  words = verify.words;
   set_help_format(app, session);
   add_commands(app, session, words);
   try {
@@ -95,8 +96,12 @@ int run_command_line(Words words) {
     // CLI11 reports --help and --version as errors with the status 0.
     const bool is_unknown_topic = is_help_command && !app.remaining(true).empty();
     if (error.get_exit_code() == 0 && !is_unknown_topic) return app.exit(error);
-    const std::string problem = is_unknown_topic ? "A subcommand is required" : error.what();
-    return static_cast<int>(session.report(usage_error(app, problem, words, session.language())));
+    const Language language = session.language();
+    std::string problem = in_language(verify.problem, language);
+    if (problem.empty())
+      problem =
+          parser_sentence(is_unknown_topic ? "A subcommand is required" : error.what(), language);
+    return static_cast<int>(session.report(usage_error(app, problem, words, language)));
   } catch (const RefusedOutput& refused) {
     return static_cast<int>(session.report(refused.failure));
   }

@@ -47,8 +47,8 @@ std::jthread watch_register_outage(const std::string& /*home*/, Clock& /*clock*/
   return {};
 }
 
-const FileKind* kind_of_optional_file(ByteView /*content*/) {
-  return nullptr;
+std::span<const FileKind> optional_file_kinds() {
+  return {};
 }
 
 std::optional<permits::JobRecord> own_job() {

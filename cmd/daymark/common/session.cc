@@ -107,7 +107,7 @@ bool may_be_another(Errc code, const FileKind& kind) {
   const std::string_view name = entry_of(code).name;
   if (code == errc::secret_exposed) return kind.name == "a public key";
   return name.starts_with("cbor_") || name == "key_invalid" || name.ends_with("_form") ||
-         (name.ends_with("_malformed") && !kind.json);
+         (name.ends_with("_malformed") && !kind.is_json);
 }
 
 /// The message for a failure. If the user gave a file of the wrong type, it says what the file is.
