@@ -1,11 +1,11 @@
-"""Rules about the layout of the sources: small directories, shared headers and one JSON module."""
+"""Rules about the layout of the sources and the manual: small directories, shared headers, one JSON module and a short manual."""
 import collections
 import pathlib
 import posixpath
 import re
 from collections.abc import Callable, Iterator
 
-DIRECTORY_FILES = 60
+DIRECTORY_FILES, GUIDE_WORDS, MANUAL_WORDS = 60, 1200, 65000
 SOURCE = re.compile(r"(src|cmd|capi|plugins|firmware|console/(core|src))/(?!.*(_test|_testing|\.test)\.).*\.(cc|h|c|ts|tsx)$")
 INCLUDE = re.compile(r'^\s*#\s*include\s+"([^"]+)"', re.M)
 JSON_MODULE = "src/host/daymark/base/json."
@@ -33,6 +33,16 @@ def crowded_directories(names: list[str]) -> Iterator[str]:
     for directory, count in collections.Counter(posixpath.dirname(name) for name in names if SOURCE.match(name)).items():
         if count > DIRECTORY_FILES:
             yield f"{directory}: {count} source files, limit {DIRECTORY_FILES}"
+
+
+def long_pages(root: pathlib.Path, names: list[str]) -> Iterator[str]:
+    """Words are counted as by `wc -w`. The reference and the translations do not count."""
+    words = {name: len((root / name).read_text().split()) for name in names if re.fullmatch(r"docs/(?!reference/)[^.]*\.md", name)}
+    for name, count in words.items():
+        if name.startswith("docs/guides/") and count > GUIDE_WORDS:
+            yield f"{name}: guide of {count} words, limit {GUIDE_WORDS}"
+    if sum(words.values()) > MANUAL_WORDS:
+        yield f"docs: {sum(words.values())} words outside the reference, limit {MANUAL_WORDS}"
 
 
 def include_path(name: str) -> str:

@@ -16,7 +16,7 @@ from anonymous import Clashes
 from named_files import NamedFiles
 from private_words import check_private_words
 from spellings import check_spellings
-from structure import HeaderUsers, check_json, crowded_directories
+from structure import HeaderUsers, check_json, crowded_directories, long_pages
 
 FILE_LINES, FUNCTION_LINES, NESTING, PARAMETERS, COLUMNS = 600, 60, 3, 5, 100
 # The order in which src/CMakeLists.txt names them.
@@ -256,7 +256,7 @@ def main():
             print(f"{name}:{line}: {rule}")
         failed += len(breaches)
         passed += not breaches
-    for breach in (*crowded_directories(names), *headers.breaches()):
+    for breach in (*crowded_directories(names), *long_pages(root, names), *headers.breaches()):
         print(breach)
         failed += 1
     if cycle := cycles(graph):

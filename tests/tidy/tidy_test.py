@@ -34,6 +34,14 @@ PLANTED = {
     "private word in an error": ("src/chip/daymark/base/errors/x.def", 'DAYMARK_ERROR(1, x, "Start it anew.")\n', 'private word "anew"'),
     "private word in the console": ("console/src/x.ts", "const x = ['A rehearsal'];\n", 'private word "rehearsal"'),
     "named in a comment": ("src/host/daymark/base/x.cc", "// As order/order.h has it.\n", "is no file"),
+    "second JSON parser": ("cmd/daymark/x.cc", "auto x = nlohmann::json::parse(text);\n", "parse JSON with base/json.h"),
+    "second JSON printer": ("src/host/daymark/base/x.cc", "auto x = value.dump(2);\n", "print JSON with print_json"),
+    "private JSON accessor": ("cmd/daymark/x.cc", "std::string get(const json& object, const char* name);\n", "look up a JSON field"),
+    "unused header": ("src/host/daymark/base/x.h", "int f();\n", "no other file includes"),
+    "long guide": ("docs/guides/x.md", "word " * 1201, "guide of 1201 words"),
+    "long manual": ("docs/spec/x.md", "word " * 65001, "65001 words outside the reference"),
+    "released command": ("docs/x.md", "Run `daymark chip list`.\n", 'write "gpu list"'),
+    "released option": ("cmd/daymark/x.cc", 'auto x = "Run daymark audit compare --page x";\n', "--page is a released spelling"),
     "marker": ("src/host/daymark/base/x.cc", "// TO" "DO later\n", "left-over"),
     "path": ("script/x", "cd /wor" "k/main\n", "machine path"),
 }
@@ -165,11 +173,13 @@ def main():
         (base / "a.h").write_text('#include "daymark/base/b.h"\n')
         (base / "b.h").write_text('#include "daymark/base/a.h"\n')
         tidy = pathlib.Path(__file__).with_name("tidy.py")
-        if cycle not in subprocess.run([sys.executable, tidy, folder], capture_output=True, text=True).stdout:
-            failed.append("cycle not caught")
+        for number in range(59):
+            (base / f"x{number}.cc").write_text("")
+        out = subprocess.run([sys.executable, tidy, folder], capture_output=True, text=True).stdout
+        failed += [f"not caught: {rule}" for rule in (cycle, "61 source files", "only src/host/daymark/base/b.h includes") if rule not in out]
     for line in failed:
         print(line)
-    print(f"{len(PLANTED) + cases + 4 - len(failed)} passed, {len(failed)} failed")
+    print(f"{len(PLANTED) + cases + 6 - len(failed)} passed, {len(failed)} failed")
     sys.exit(bool(failed))
 
 

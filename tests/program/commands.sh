@@ -1,0 +1,57 @@
+#!/usr/bin/env bash
+# The list of commands, their hidden aliases and the suggestions. commands.sh SOURCE_DIR PROGRAM_DIR
+set -uo pipefail
+cd "$1" || exit
+PATH=$2:$PATH
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+export DAYMARK_HOME=$work/none
+. tests/program/checks.sh
+table=cmd/daymark/commands.def
+listed() { daymark "$@" --help | sed -nE '/^(Options|Positionals):/,/^$/d; s/^  ([a-z][a-z-]*)  .*/\1/p'; } # GROUP…
+options() { daymark "$@" --help | grep -E '^  -'; }                                                       # COMMAND…
+suggests() { json 2 ".error.text | contains(\"Did you mean \`daymark $1\`\")" "${@:2}"; }                  # MEANT TYPED…
+
+daymark --help >"$work/help"
+check "the help lists at most 20 commands" test "$(listed | wc -l)" -le 20 -a "$(listed | wc -l)" -ge 15
+check "the help fits 40 lines" test "$(wc -l <"$work/help")" -le 40
+check "the help fits 100 columns" test "$(wc -L <"$work/help")" -le 100
+same "help" "$(<"$work/help")" "$(daymark help)"
+same "help COMMAND" "$(daymark gpu suspend --help)" "$(daymark help gpu suspend)"
+same "version" "$(daymark --version)" "$(daymark version)"
+json 0 ".version == \"$(daymark --version)\"" version
+
+suggests "gpu" gpus
+suggests "gpu list" gpu lsit
+suggests "gpu suspend" suspend gpu0
+suggests "inbox sign" inbox sing
+suggests "fleet admit" amdit
+suggests "fleet token" up tokn
+suggests "status" help statsu
+
+while IFS='|' read -r present released; do
+  read -ra old <<<"$released"
+  read -ra new <<<"$present"
+  daymark "${old[@]}" --help >"$work/help"
+  check "$released has its own help" grep -E "^Usage: daymark $released( |\$)" "$work/help"
+  check "$released names $present" grep -F "earlier name of \`daymark $present\`" "$work/help"
+  same "the options of $released" "$(options "${new[@]}")" "$(options "${old[@]}")"
+done < <(sed -nE 's/^DAYMARK_(GROUP\(|\w*COMMAND\(\w+, )"([^"]+)", "([^"]+)".*/\2|\3/p' $table)
+same "aliases are hidden" "" "$(listed up)$(listed verify | grep -x pods)$(listed | grep -xE 'chip|pod|stocktake|twin')"
+check "a released group lists its commands" grep -x take-in <(listed chip)
+
+# A present name must not be listed beside a released one, and no row of options may be stale.
+daymark man --out "$work/man" >/dev/null
+while read -r released present; do
+  check "some command has --$present, the name of --$released" grep -rqE "^\.B \\\\-\\\\-${present//-/\\\\-}( |\$)" "$work/man"
+done < <(sed -nE 's/^DAYMARK_RELEASED_OPTION\("([^"]+)", "([^"]+)".*/\1 \2/p' $table)
+same "no option says chip or pod" "" "$(grep -rhE '^\.B \\-.*\\-(chips?|pods?)\b' "$work/man")"
+
+# --listen and the released pair of options give the same address.
+daymark charter keygen witness --out "$work" >/dev/null
+log=$(daymark charter keygen log --out "$work" --json | jq -r '.. | strings | select(test("^log\\+"))' | head -n 1)
+witness=(service witness --key "$work/witness.key" --data-dir "$work/witness" --log "$log")
+same "--listen HOST:PORT" "$(daymark "${witness[@]}" --address 0.0.0.0 --port 0 2>&1)" "$(daymark "${witness[@]}" --listen 0.0.0.0:0 2>&1)"
+check "a public address needs --allow-public" grep -e --allow-public <(daymark "${witness[@]}" --listen 0.0.0.0:0 2>&1)
+for address in 127.0.0.1 127.0.0.1:70000 :80 ::1:80; do json 2 '.error.text | contains("--listen")' "${witness[@]}" --listen $address; done
+finish
