@@ -1,4 +1,4 @@
-# The admission webhook (see docs/guides/kubernetes.md). First create tls.crt and tls.key here:
+# The admission webhook (see docs/guides/kubernetes-webhook.md). First create tls.crt and tls.key here:
 #   daymark gate webhook --self-signed . daymark-gate.daymark.svc
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
