@@ -112,8 +112,8 @@ constexpr std::array<Door, order::order_kind_count> order_table{{
      "issued order counts. A confirmation names an appeal.",
      any_order},
     {6, "resume", "its quorum (the log proof may follow later)",
-     "It names this chip or the fleet. It lifts suspensions that were issued before it. A "
-     "restoration ends denials instead.",
+     "It names this chip or the fleet. It lifts suspensions that were issued before it or in the "
+     "same second. A restoration ends denials instead.",
      any_order},
     {7, "transfer", "its quorum, with at least two parties, and the new owner",
      "It names this chip. The first logged transfer counts.", any_order},
@@ -190,14 +190,17 @@ std::string listed(PartSet parts) {
   return out.empty() ? "nothing" : out;
 }
 
+/// The parts in `due` share one name, which the page defines.
+std::string changed_by(const Door& door) {
+  if (door.name == "apply") return "depends on the kind (next table)";
+  if ((door.changes & due) != due) return listed(door.changes);
+  const PartSet rest = door.changes & ~due;
+  return rest == 0 ? "timed parts" : "timed parts, " + listed(rest);
+}
+
 std::string row(const Door& door) {
-  const PartSet all = (PartSet{1} << part_count) - 1;
-  const bool apart = door.name == "apply";
-  const std::string never =
-      apart ? "anything not listed for the kind" : listed(all & ~door.changes);
-  const std::string changes = apart ? "depends on the kind (next table)" : listed(door.changes);
-  return fmt::format("| {} `{}` | {} | {} | {} | {} |\n", door.number, door.name, door.who,
-                     door.needs, changes, door.changes == 0 && !apart ? "anything" : never);
+  return fmt::format("| {} `{}` | {} | {} | {} |\n", door.number, door.name, door.who, door.needs,
+                     changed_by(door));
 }
 
 constexpr std::string_view head = R"(# Messages that a chip accepts
@@ -227,15 +230,14 @@ struct ImageDoorRow {
   std::string_view name;
   std::string_view needs;
   std::string_view changes;
-  std::string_view never;
 };
 
 constexpr std::array<ImageDoorRow, 2> image_doors{{
     {"21 `image_piece`",
      "A proven `firmware` order has taken effect, and its image is not running yet. Pieces arrive "
      "in sequence.",
-     "the inactive flash slot", "anything else, including which image starts"},
-    {"22 `image_statement`", "The nonce has 8 to 64 bytes.", "nothing", "anything"},
+     "the inactive flash slot, but not which image starts"},
+    {"22 `image_statement`", "The nonce has 8 to 64 bytes.", "nothing"},
 }};
 
 constexpr std::string_view image_head = R"(
@@ -254,8 +256,8 @@ Once the new image has answered a request, no earlier image ever starts again
 )";
 
 constexpr std::string_view columns =
-    "Authorised by | Conditions | Can change | Can never change |\n"
-    "| --- | --- | --- | --- | --- |\n";
+    "Authorised by | Conditions | Can change only |\n"
+    "| --- | --- | --- | --- |\n";
 
 }  // namespace
 
@@ -303,6 +305,7 @@ PartSet changed_parts(const State& a, const State& b) {
 
 std::string print_doors() {
   std::string out{head};
+  out += "The *timed parts* can change whenever the chip learns the time: " + listed(due) + ".\n\n";
   out += "## Messages\n\n| Message | " + std::string(columns);
   for (const Door& door : message_table)
     out += row(door);
@@ -316,8 +319,7 @@ std::string print_doors() {
       "the next\nchange. Everything else is saved before the chip responds.\n";
   out += std::string(image_head) + "| Message | " + std::string(columns);
   for (const ImageDoorRow& door : image_doors) {
-    out += fmt::format("| {} | any caller | {} | {} | {} |\n", door.name, door.needs, door.changes,
-                       door.never);
+    out += fmt::format("| {} | any caller | {} | {} |\n", door.name, door.needs, door.changes);
   }
   out += image_foot;
   return out;
