@@ -68,16 +68,4 @@ std::string pad_left(std::string_view text, std::size_t width) {
   return padding_for(text, width).append(text);
 }
 
-std::string truncate_to_width(std::string_view text, std::size_t width) {
-  std::string safe = sanitise(text);
-  if (display_width(safe) <= width) return safe;
-  if (width == 0) return {};
-  Grapheme kept;
-  while (true) {
-    const Grapheme next = first_grapheme(std::string_view(safe).substr(kept.bytes));
-    if (kept.cells + next.cells >= width) return safe.substr(0, kept.bytes) + "…";
-    kept = {kept.bytes + next.bytes, kept.cells + next.cells};
-  }
-}
-
 }  // namespace daymark

@@ -15,7 +15,4 @@ namespace daymark {
 [[nodiscard]] std::string pad_right(std::string_view text, std::size_t width);
 [[nodiscard]] std::string pad_left(std::string_view text, std::size_t width);
 
-/// Sanitises `text` and, if it is wider than `width` cells, shortens it and ends it with "…".
-[[nodiscard]] std::string truncate_to_width(std::string_view text, std::size_t width);
-
 }  // namespace daymark

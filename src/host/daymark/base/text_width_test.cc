@@ -25,14 +25,5 @@ TEST(DisplayWidth, Pads) {
   EXPECT_EQ(pad_right("状态", 3), "状态");
 }
 
-TEST(DisplayWidth, TruncatesBetweenGraphemes) {
-  EXPECT_EQ(truncate_to_width("训练任务", 8), "训练任务");
-  EXPECT_EQ(truncate_to_width("训练任务", 7), "训练任…");
-  EXPECT_EQ(truncate_to_width("训练任务", 6), "训练…");
-  EXPECT_EQ(truncate_to_width("e\u0301e\u0301e\u0301", 2), "e\u0301…");
-  EXPECT_EQ(truncate_to_width("ab", 1), "…");
-  EXPECT_EQ(truncate_to_width("ab", 0), "");
-}
-
 }  // namespace
 }  // namespace daymark

@@ -1,6 +1,6 @@
 daymark_library(order
   SOURCES batch.cc charter/charter_differences.cc charter/charter_fields.cc charter/charter_file.cc charter/charter_print.cc charter/charter_revision.cc charter/charter_source.cc charter/charter_spec.cc charter/charter_text.cc
-    charter/check.cc charter/check_log.cc charter/check_new.cc check_order.cc charter/check_second.cc
+    charter/check.cc charter/check_new.cc check_order.cc
     content_writer.cc describe.cc describe_json.cc draft.cc charter/explain.cc signed_file.cc finding.cc finding_file.cc geofence.cc
     lapse.cc leaf_file.cc missing_signatures.cc named.cc open_content.cc charter/outside_control.cc charter/owner_profile.cc
     order_file.cc phrases.cc charter/powers.cc charter/powers_text.cc reviewed_signing.cc charter/signer_sets.cc voucher.cc signing_rules.cc batch_summary.cc timing.cc

@@ -5,11 +5,16 @@
 #include <fmt/format.h>
 
 #include "daymark/base/input/input_summary.h"
-#include "daymark/base/input/phrases_internal.h"
 #include "daymark/base/json.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/text.h"
 
 namespace daymark {
+namespace base_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/base/input/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace base_phrase
 
 namespace {
 

@@ -1,18 +1,170 @@
 #include "daymark/net/http/http_client.h"
 
 #include <algorithm>
+#include <array>
+#include <cerrno>
+#include <chrono>
+#include <climits>
+#include <functional>
 #include <optional>
+#include <stop_token>
 
+#include <boost/asio/io_context.hpp>
+#include <boost/asio/ip/tcp.hpp>
+#include <boost/beast/core/error.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/string_body.hpp>
 #include <fmt/format.h>
+#include <poll.h>
+#include <sys/socket.h>
 
+#include "daymark/base/units.h"
+#include "daymark/net/descriptor.h"
 #include "daymark/net/errors.h"
-#include "daymark/net/http/client_stream_internal.h"
 #include "daymark/net/http/http_connection.h"
 #include "daymark/net/http/proxy.h"
+#include "daymark/net/http/transport_internal.h"
 #include "daymark/net/tls_internal.h"
 #include "daymark/net/url.h"
+
+namespace daymark::net::internal {
+
+/// The client's connection, with blocking calls. They fail with beast::error::timeout after the deadline. Not thread-safe.
+class ClientStream {
+ public:
+  using ErrorCode = boost::system::error_code;
+
+  /// A request to stop, from any thread, makes the current call and all later ones fail.
+  explicit ClientStream(std::stop_token stop) : stop_(std::move(stop)) {}
+
+  void expires_after(Millis span);
+
+  /// Tries each address of the host. The deadline is set after its name has been resolved.
+  [[nodiscard]] ErrorCode connect(const Url& url, Millis timeout);
+
+  // The remaining functions require a connection.
+  [[nodiscard]] Transport& transport() { return *transport_; }
+
+  [[nodiscard]] ErrorCode handshake();
+  [[nodiscard]] ErrorCode write(std::string_view bytes);
+  /// Appends at least one byte to `buffer`.
+  [[nodiscard]] ErrorCode read_some(std::string& buffer);
+  /// Does not use the transport, so another thread may write meanwhile.
+  [[nodiscard]] ErrorCode wait(Progress::Wait event) const;
+  /// Whether the peer has neither sent anything nor closed the connection.
+  [[nodiscard]] bool is_quiet() const;
+
+ private:
+  [[nodiscard]] Progress repeat(const std::function<Progress()>& attempt) const;
+
+  std::stop_token stop_;
+  std::chrono::steady_clock::time_point deadline_;
+  Descriptor socket_;
+  std::optional<Transport> transport_;
+};
+
+namespace {
+
+using TcpEndpoints = std::vector<boost::asio::ip::tcp::endpoint>;
+
+ClientStream::ErrorCode error_from(int number) {
+  return {number, boost::system::system_category()};
+}
+
+TcpEndpoints resolve_host(const Url& url, ClientStream::ErrorCode& error) {
+  const boost::asio::ip::address numeric = boost::asio::ip::make_address(url.host, error);
+  if (!error) return {{numeric, url.port}};
+  boost::asio::io_context io;
+  const auto found =
+      boost::asio::ip::tcp::resolver(io).resolve(url.host, std::to_string(url.port), error);
+  return {found.begin(), found.end()};
+}
+
+ClientStream::ErrorCode pending_error(int socket) {
+  int number = 0;
+  socklen_t size = sizeof number;
+  return error_from(::getsockopt(socket, SOL_SOCKET, SO_ERROR, &number, &size) == 0 ? number
+                                                                                    : errno);
+}
+
+}  // namespace
+
+void ClientStream::expires_after(Millis span) {
+  deadline_ = std::chrono::steady_clock::now() + std::chrono::milliseconds(span.value);
+}
+
+ClientStream::ErrorCode ClientStream::connect(const Url& url, Millis timeout) {
+  ErrorCode error;
+  const TcpEndpoints endpoints = resolve_host(url, error);
+  expires_after(timeout);
+  for (const auto& endpoint : endpoints) {
+    socket_.reset(
+        ::socket(endpoint.protocol().family(), SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    const auto size = static_cast<socklen_t>(endpoint.size());
+    const bool has_begun =
+        socket_.is_open() &&
+        (::connect(socket_.get(), endpoint.data(), size) == 0 || errno == EINPROGRESS);
+    error = has_begun ? wait(Progress::Wait::writable) : error_from(errno);
+    if (!error) error = pending_error(socket_.get());
+    if (!error || error == boost::beast::error::timeout) break;
+  }
+  if (!error) transport_.emplace(socket_.get());
+  return error;
+}
+
+ClientStream::ErrorCode ClientStream::handshake() {
+  return repeat([this] { return transport_->handshake(); }).error;
+}
+
+ClientStream::ErrorCode ClientStream::write(std::string_view bytes) {
+  while (!bytes.empty()) {
+    const Progress sent = repeat([&] { return transport_->write(bytes); });
+    if (sent.error) return sent.error;
+    bytes.remove_prefix(sent.bytes);
+  }
+  return {};
+}
+
+ClientStream::ErrorCode ClientStream::read_some(std::string& buffer) {
+  std::array<char, 16384> piece{};
+  const Progress got = repeat([&] { return transport_->read(piece); });
+  buffer.append(piece.data(), got.bytes);
+  return got.error;
+}
+
+ClientStream::ErrorCode ClientStream::wait(Progress::Wait event) const {
+  const std::stop_callback wake(stop_, [this] { (void)::shutdown(socket_.get(), SHUT_RDWR); });
+  const short events = event == Progress::Wait::readable ? POLLIN : POLLOUT;
+  pollfd watched{socket_.get(), events, 0};
+  while (true) {
+    const auto left =
+        std::chrono::ceil<std::chrono::milliseconds>(deadline_ - std::chrono::steady_clock::now());
+    if (left.count() <= 0) return boost::beast::error::timeout;
+    const int ready =
+        ::poll(&watched, 1, static_cast<int>(std::min<std::int64_t>(left.count(), INT_MAX)));
+    if (stop_.stop_requested()) return boost::asio::error::operation_aborted;
+    if (ready > 0) return {};
+    if (ready < 0 && errno != EINTR) return error_from(errno);
+  }
+}
+
+bool ClientStream::is_quiet() const {
+  pollfd watched{socket_.get(), POLLIN, 0};
+  return !transport_->has_buffered_input() && ::poll(&watched, 1, 0) == 0;
+}
+
+/// A peer that never pauses must not outlast the deadline or a request to stop.
+Progress ClientStream::repeat(const std::function<Progress()>& attempt) const {
+  if (stop_.stop_requested()) return {.error = boost::asio::error::operation_aborted};
+  if (std::chrono::steady_clock::now() > deadline_) return {.error = boost::beast::error::timeout};
+  while (true) {
+    const Progress out = attempt();
+    if (out.wait == Progress::Wait::none) return out;
+    if (const ErrorCode error = wait(out.wait)) return {.error = error};
+  }
+}
+
+}  // namespace daymark::net::internal
 
 namespace daymark::net {
 

@@ -1,14 +1,18 @@
 #include "daymark/net/http/http_server.h"
 
+#include <chrono>
 #include <optional>
+#include <utility>
 
 #include <boost/asio/post.hpp>
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include "daymark/base/log.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/http_session_internal.h"
-#include "daymark/net/tls_renewal_internal.h"
+#include "daymark/net/tls_internal.h"
+#include "daymark/base/error_table.h"
 
 namespace daymark::net {
 
@@ -24,7 +28,68 @@ std::string endpoint_text(const tcp::endpoint& endpoint) {
                      endpoint.port());
 }
 
+/// Changes if the file is modified, or if a symbolic link now points to another file.
+std::string version_of(const std::string& path) {
+  struct stat file{};
+  if (::stat(path.c_str(), &file) != 0) return "none";
+  return fmt::format("{}:{}:{}.{}", file.st_ino, file.st_size, file.st_mtim.tv_sec,
+                     file.st_mtim.tv_nsec);
+}
+
+std::string version_of(const TlsIdentity& identity) {
+  return version_of(identity.certificate_file) + " " + version_of(identity.key_file);
+}
+
 }  // namespace
+
+/// Reloads the server's certificate and key when their files change. Open connections keep the
+/// identity that they began with. Not thread-safe.
+class RenewedContext {
+ public:
+  /// Errors: those of server_context.
+  static Outcome<RenewedContext> open(const TlsIdentity& identity) {
+    // The version is taken first, so that a change during the read causes another read.
+    std::string version = version_of(identity);
+    DAYMARK_TRY(asio::ssl::context context, internal::server_context(identity));
+    return RenewedContext(identity, std::move(context), std::move(version));
+  }
+
+  /// Returns the context for the next connection, and checks the files at most once a second.
+  asio::ssl::context& current() {
+    const auto now = std::chrono::steady_clock::now();
+    if (now - checked_at_ >= std::chrono::seconds(1)) {
+      checked_at_ = now;
+      renew();
+    }
+    return context_;
+  }
+
+ private:
+  RenewedContext(TlsIdentity identity, asio::ssl::context context, std::string version)
+      : identity_(std::move(identity)), context_(std::move(context)), version_(std::move(version)) {}
+
+  /// Invalid files, such as a new certificate whose key has not arrived yet, are logged once and
+  /// not used.
+  void renew() {
+    std::string version = version_of(identity_);
+    if (version == version_) return;
+    Outcome<asio::ssl::context> renewed = internal::server_context(identity_);
+    const std::string problem = renewed ? "" : describe(renewed.error());
+    if (renewed) {
+      context_ = *std::move(renewed);
+      version_ = std::move(version);
+      write_log(LogLevel::info, "tls", identity_.certificate_file + " was renewed and is in use");
+    }
+    if (std::exchange(logged_problem_, problem) != problem && !problem.empty())
+      write_log(LogLevel::warning, "tls", "the renewed certificate is not in use yet: " + problem);
+  }
+
+  TlsIdentity identity_;
+  asio::ssl::context context_;
+  std::string version_;
+  std::string logged_problem_;
+  std::chrono::steady_clock::time_point checked_at_ = std::chrono::steady_clock::now();
+};
 
 struct HttpServer::Core {
   Core(const HttpServerOptions& options, HttpHandler handler)
@@ -36,7 +101,7 @@ struct HttpServer::Core {
   void begin_stop();
 
   internal::ServerState shared;
-  std::optional<internal::RenewedContext> tls;
+  std::optional<RenewedContext> tls;
   tcp::acceptor acceptor;
   asio::steady_timer retry;
   tcp::endpoint bound;  // kept: a closed acceptor no longer knows
@@ -100,7 +165,7 @@ Outcome<HttpServer> HttpServer::listen(const HttpServerOptions& options, HttpHan
   }
   auto core = std::make_unique<Core>(options, std::move(handler));
   if (!options.tls.empty()) {
-    DAYMARK_TRY(core->tls, internal::RenewedContext::open(options.tls));
+    DAYMARK_TRY(core->tls, RenewedContext::open(options.tls));
   }
   const tcp::endpoint endpoint(address, options.port);
   error = core->acceptor.open(endpoint.protocol(), error);
