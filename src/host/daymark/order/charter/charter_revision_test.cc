@@ -194,7 +194,7 @@ TEST_F(RevisionTest, TheSecondEditionBringsItsDefaults) {
 
 TEST_F(RevisionTest, TrialsAreMarked) {
   EXPECT_TRUE(next({{"edition", "2"}, {"trial", "yes"}}).trial);
-  EXPECT_EQ(refused({"trial", "yes"}), "usage_wrong --trial");
+  EXPECT_EQ(refused({"trial", "yes"}), "usage_wrong --mark-trial");
 }
 
 TEST_F(RevisionTest, PoliciesByHandAreChangedWhole) {
@@ -219,7 +219,8 @@ TEST_F(RevisionTest, WrongValuesNameTheOption) {
            {"bound", "notice=1ms"},  {"silence", "die"},       {"sunset", "tomorrow"},
            {"sunset", "2030-13-01"}, {"emergency-hours", "x"}, {"remove-beacon", "nine"},
            {"remove-witness", "x"},  {"remove-mirror", "x"},   {"no-such", "x"}}) {
-    EXPECT_EQ(refused({kind, value}), fmt::format("usage_wrong --{}", kind)) << value;
+    const std::string option = std::string_view(kind) == "key" ? "party-key" : kind;
+    EXPECT_EQ(refused({kind, value}), "usage_wrong --" + option) << value;
   }
   EXPECT_EQ(refused({"key", "owner=lost.pub"}), "file_not_opened lost.pub");
 }
