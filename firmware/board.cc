@@ -11,12 +11,12 @@ constexpr unsigned long machine_timer_interrupt = 1UL << 7U;
 constexpr unsigned long machine_external_interrupt = 1UL << 11U;
 constexpr std::uint64_t ticks_per_milli = timer_hertz / 1000;
 
-// Of the interrupt controller, for the machine mode of the first hart.
+// Registers of the interrupt controller, for machine mode on the first hart.
 constexpr Address enable_bits = interrupt_controller + 0x2000;
 constexpr Address threshold = interrupt_controller + 0x20'0000;
 constexpr Address claim = interrupt_controller + 0x20'0004;
 
-/// The halves are read until no carry went between them.
+/// Reads the two halves again if a carry occurred between the reads.
 std::uint64_t ticks() {
   while (true) {
     const std::uint32_t high = word_at(timer_now + 4);
@@ -25,7 +25,7 @@ std::uint64_t ticks() {
   }
 }
 
-/// Highest first, so that no value between the old and the new one lies in the past.
+/// Writes the high word first, so that no intermediate value lies in the past.
 void set_alarm(std::uint64_t when) {
   word_at(timer_compare + 4) = ~std::uint32_t{0};
   word_at(timer_compare) = static_cast<std::uint32_t>(when);
@@ -48,7 +48,7 @@ void wake_on(unsigned number) {
 unsigned sleep_until(TickMillis deadline) {
   const auto when = static_cast<std::uint64_t>(deadline.value) * ticks_per_milli;
   set_alarm(when);
-  // Interrupts stay off as a whole: a pending one ends the sleep without a handler.
+  // Interrupts stay disabled globally. A pending one ends the sleep without running a handler.
   enable_interrupts(machine_timer_interrupt | machine_external_interrupt);
   unsigned number = 0;
   while (number == 0 && ticks() < when) {

@@ -1,4 +1,4 @@
-// Time, sleep and the end: what the machine does for the image beside its devices.
+// The board's timer, sleep and reset.
 #pragma once
 
 #include "machine.h"
@@ -7,18 +7,18 @@
 
 namespace daymark::firmware {
 
-/// Since the machine's power came. Never goes back.
+/// The time since power-on. It never decreases.
 [[nodiscard]] TickMillis tick_now();
 
 /// Lets interrupt `number` end a sleep.
 void wake_on(unsigned number);
 
-/// Sleeps until an interrupt that wakes, or until `deadline`. Returns the interrupt's number, 0
-/// where it was the deadline. The device must have been quietened before `finish_interrupt`.
+/// Sleeps until an enabled interrupt or `deadline`. Returns the interrupt's number, or 0 at the
+/// deadline. Acknowledge the interrupt at the device before calling `finish_interrupt`.
 [[nodiscard]] unsigned sleep_until(TickMillis deadline);
 void finish_interrupt(unsigned number);
 
-/// Starts anew from nothing: the answer to what can't be gone on from.
+/// Resets the machine. This is how unrecoverable errors are handled.
 [[noreturn]] void reset_machine();
 
 }  // namespace daymark::firmware

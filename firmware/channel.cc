@@ -10,7 +10,7 @@ namespace {
 
 constexpr unsigned receive_queue = 0;
 constexpr unsigned transmit_queue = 1;
-/// Longest silence inside a frame.
+/// The longest pause allowed within a frame.
 constexpr Millis silence_longest{250};
 
 }  // namespace
@@ -25,7 +25,7 @@ bool Channel::open() {
   return true;
 }
 
-/// Lends free memory to the device. Only while none is lent may bytes be moved.
+/// Posts a free buffer to the device. Received bytes may be moved only while no buffer is posted.
 void Channel::listen() {
   if (from_host_.is_posted()) return;
   const MutableBytes room = inbox_.room();

@@ -1,8 +1,8 @@
-// The one way in and out: frames (base/frame.h) over port 0 of the machine's virtio console.
+// The chip's only I/O: frames (base/frame.h) over port 0 of the machine's virtio console.
 //
-// One request is held at a time, where the device wrote it or, if it is long, in the flash
-// (inbox.h); the answer is sent from where it was written. A peer that falls silent inside a frame
-// loses that frame.
+// One request is stored at a time, in the device's buffer or, if it is long, in flash (inbox.h).
+// The response is sent without copying. If the peer pauses too long within a frame, the frame is
+// dropped.
 #pragma once
 
 #include "inbox.h"
@@ -12,18 +12,18 @@
 
 namespace daymark::firmware {
 
-/// Not for use by more than one.
+/// There must be only one instance.
 class Channel {
  public:
-  /// As for an inbox.
+  /// The parameters are those of Inbox.
   Channel(MutableBytes memory, governor::Flash* flash, std::size_t body_max)
       : inbox_(memory, flash, body_max) {}
 
-  /// False where the machine has no console.
+  /// Returns false if the machine has no console.
   [[nodiscard]] bool open();
 
-  /// Sleeps until a whole request is there or `deadline` has come; false for the latter. `body`
-  /// stays until the next call.
+  /// Sleeps until a complete request has arrived, or returns false at `deadline`. `body` is valid
+  /// until the next call.
   [[nodiscard]] bool receive(TickMillis deadline, ByteView& body);
 
   /// Answers the last request.

@@ -10,7 +10,7 @@ bool DeviceRandom::open() {
   return true;
 }
 
-/// Waits by reading memory: the device answers within microseconds, and draws are few.
+/// Polls, because the device responds within microseconds and is rarely used.
 void DeviceRandom::fill(MutableBytes out) {
   while (!out.empty()) {
     queue_.post(reinterpret_cast<Address>(out.data()), out.size(), Direction::from_device);

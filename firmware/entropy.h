@@ -1,7 +1,7 @@
 // Randomness from the machine's virtio entropy device.
 //
-// Under QEMU this is the host's generator: whoever controls the host can know what the chip drew,
-// its key included. A chip needs a source of its own in its place.
+// Under QEMU this is the host's generator, so whoever controls the host can learn the chip's random
+// numbers, including its key. A real chip needs its own entropy source.
 #pragma once
 
 #include "virtio.h"
@@ -12,7 +12,7 @@ namespace daymark::firmware {
 
 class DeviceRandom final : public Random {
  public:
-  /// False where the machine has no such device: nothing may go on then.
+  /// Returns false if the machine has no such device. The caller must then stop.
   [[nodiscard]] bool open();
   void fill(MutableBytes out) override;
 

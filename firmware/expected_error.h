@@ -1,10 +1,10 @@
-// std::expected<T, Error> as the chip keeps it: the error first, and no error where all its bits
-// are zero.
+// A compact std::expected<T, Error> for the chip. The error comes first, and all zero bits mean
+// success.
 //
-// Included before everything else in the chip's images (script/firmware). Who passes an error on
-// returns the register that it came in. The library's own form, a union with a flag behind it, is
-// taken apart and put together again at every step. An error of zero bits would read as success;
-// making one stops the program.
+// script/firmware includes this file before all others. Propagating an error then just returns the
+// register that it arrived in, whereas the library's union with a flag is unpacked and repacked at
+// every step. An Error of all zero bits would read as success, so constructing one stops the
+// program.
 #pragma once
 
 #include <bit>
@@ -18,12 +18,12 @@
 
 namespace daymark::firmware {
 
-/// An error on its way to the caller, in one piece: the compiler splits an Error into its members.
+/// An Error packed into one value, because the compiler would otherwise split it into its fields.
 struct PassedError {
   std::uint64_t bits = 0;
 };
 
-/// What stands where no value does; without a member, so that the compiler moves values whole.
+/// The placeholder for a missing value. It is empty, so that the compiler moves values whole.
 struct None {};
 
 /// What both forms have in common.

@@ -1,4 +1,5 @@
-// The first stage as a machine's read-only start: measures, derives, locks the secret, starts.
+// The read-only first boot stage. It measures the image, derives its keys, locks the secret and
+// starts the image.
 #include <new>
 
 #include "board.h"
@@ -29,7 +30,7 @@ alignas(CfiFlash) Byte flash_space[sizeof(CfiFlash)];
 alignas(DeviceRandom) Byte random_space[sizeof(DeviceRandom)];
 alignas(governor::FirstStage) Byte stage_space[sizeof(governor::FirstStage)];
 
-/// Address and size of a region as PMP's naturally aligned powers of two say them.
+/// Encodes a region in PMP's NAPOT (naturally aligned power of two) format.
 constexpr Address protected_region(Address base, std::size_t size) {
   return (base >> 2U) | ((size >> 3U) - 1);
 }

@@ -25,7 +25,7 @@ Address address_of(unsigned index) {
   return flash_base + index * flash_sector_size;
 }
 
-/// Waits for both chips; from a command on they show their status in place of memory.
+/// Waits for both chips. After a command, reads return their status instead of data.
 std::uint32_t status_when_ready(Address at) {
   std::uint32_t status = 0;
   while ((status & ready) != ready)
@@ -33,7 +33,7 @@ std::uint32_t status_when_ready(Address at) {
   return status;
 }
 
-/// Back to reading memory. What failed in any command since the last time is in the status.
+/// Returns to read mode. The status reports any command that has failed since the last call.
 Result<void> return_to_read_array(Address at) {
   const std::uint32_t status = status_when_ready(at);
   if ((status & failed) != 0) word_at(at) = clear_status;
@@ -74,7 +74,7 @@ Result<void> CfiFlash::erase(unsigned index) {
 }
 
 Result<void> CfiFlash::program(unsigned index, std::size_t offset, ByteView bytes) {
-  // No command, no status: what is read then is memory.
+  // Without a command, a read would return data instead of a status.
   if (bytes.empty()) return ok();
   Address at = address_of(index) + offset;
   while (!bytes.empty()) {

@@ -13,7 +13,7 @@ constexpr std::size_t up_to_word(std::size_t offset) {
   return (offset + word - 1) / word * word;
 }
 
-/// The first offset behind everything that was ever written into an inbox's sector.
+/// The offset after the last programmed word of the sector.
 std::size_t end_of_use(ByteView sector) {
   std::size_t end = sector.size();
   while (end > 0 && sector[end - 1] == erased)
@@ -38,7 +38,7 @@ void Inbox::done_with(std::size_t size) {
   begin_ += size;
 }
 
-/// Back to memory once it holds the rest; there, to its front.
+/// Moves the pending bytes to the start of memory, if they fit.
 void Inbox::compact() {
   const ByteView rest = held();
   if (begin_ == 0 || rest.size() >= memory_.size()) return;
@@ -70,7 +70,7 @@ bool Inbox::find(FrameSearch& out) {
   }
 }
 
-/// What memory holds moves to the flash.
+/// Moves the pending bytes from memory to flash.
 bool Inbox::spill() {
   if (flash_ == nullptr || !open_sector()) return false;
   const ByteView moved = memory_.first(filled_);
@@ -80,7 +80,7 @@ bool Inbox::spill() {
   return append(moved);
 }
 
-/// Makes the sector have room for a frame, and as much again behind it for what follows.
+/// Erases the sector unless it has room for two frames of the maximum size.
 bool Inbox::open_sector() {
   const ByteView sector = flash_->sector(governor::inbox_sector);
   const std::size_t needed = 2 * (body_max_ + frame_overhead) + memory_.size();
@@ -90,7 +90,7 @@ bool Inbox::open_sector() {
   return flash_->erase(governor::inbox_sector).has_value();
 }
 
-/// A word that was not full is programmed again with what follows: that only clears bits.
+/// A partial word is programmed again with the bytes that follow, which only clears more bits.
 bool Inbox::append(ByteView bytes) {
   const ByteView sector = flash_->sector(governor::inbox_sector);
   if (bytes.size() > sector.size() - filled_) return false;
@@ -109,7 +109,7 @@ bool Inbox::append(ByteView bytes) {
   return true;
 }
 
-/// Not read back: a frame's checksum is taken where it lies.
+/// There is no read-back, because the frame's checksum is verified in flash.
 bool Inbox::program(std::size_t offset, ByteView bytes) {
   unused_ = up_to_word(offset + bytes.size());
   return flash_->program(governor::inbox_sector, offset, bytes).has_value();

@@ -1,7 +1,7 @@
-// What came over the channel and is not done with: in memory as long as it fits, else in a sector
-// of the flash, so that a request of any length is read in place and little memory holds it.
+// Buffers the bytes that the channel has received. They stay in memory if they fit, and otherwise
+// spill to a flash sector, so that a long request can be read in place with little memory.
 //
-// Not thread-safe, knows no device: channel.h fills it. Nothing of it survives a reset.
+// channel.h fills it. It is not thread-safe, and its content does not survive a reset.
 #pragma once
 
 #include "daymark/base/frame.h"
@@ -11,25 +11,25 @@ namespace daymark::firmware {
 
 class Inbox {
  public:
-  /// Both outlive the inbox. Without `flash` a frame that `memory` does not hold is passed over.
-  /// `body_max` bounds the bodies of frames.
+  /// `memory` and `flash` must outlive the inbox. Without `flash`, a frame that does not fit in
+  /// `memory` is skipped. `body_max` is the largest frame body.
   Inbox(MutableBytes memory, governor::Flash* flash, std::size_t body_max)
       : memory_(memory), flash_(flash), body_max_(body_max) {}
 
-  /// Where to receive to next; never empty. Only here may what was received be moved: a body that
-  /// was found is gone.
+  /// Returns the buffer for the next receive, which is never empty. This is the only function that
+  /// moves received bytes, so it invalidates any body that was found.
   [[nodiscard]] MutableBytes room();
 
-  /// So many bytes were received into the front of the last `room`.
+  /// Records that `size` bytes were received into the last result of `room`.
   void received(std::size_t size);
 
-  /// The next whole frame; false where none is there yet. `body` stays until the next `room`.
+  /// Finds the next complete frame, or returns false. `body` is valid until the next `room`.
   [[nodiscard]] bool find(FrameSearch& out);
 
-  /// Bytes that may be the beginning of a frame.
+  /// Whether there are bytes that may begin a frame.
   [[nodiscard]] bool is_pending() const { return !held().empty(); }
 
-  /// The frame that was begun will not end: look for another one behind its mark.
+  /// Abandons the incomplete frame, and searches again from its second byte.
   void give_up() { done_with(1); }
 
  private:
@@ -47,8 +47,8 @@ class Inbox {
   MutableBytes memory_;
   governor::Flash* flash_;
   std::size_t body_max_;
-  std::size_t begin_ = 0;   ///< of what is held: in memory, or where it spilled, in the sector
-  std::size_t filled_ = 0;  ///< end of it
+  std::size_t begin_ = 0;   ///< of the pending bytes, in memory or in the sector
+  std::size_t filled_ = 0;  ///< the end of the pending bytes
   bool spilled_ = false;
   std::size_t unused_ = unknown;  ///< first byte of the sector that was never written
 };

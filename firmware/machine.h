@@ -25,7 +25,7 @@ inline constexpr std::uint32_t timer_hertz = 10'000'000;
   return *reinterpret_cast<volatile std::uint32_t*>(address);
 }
 
-/// All earlier accesses to memory happen before all later ones, as devices see them.
+/// A fence: devices see all earlier memory accesses before all later ones.
 inline void order_memory() {
   asm volatile("fence iorw, iorw" ::: "memory");
 }

@@ -17,11 +17,11 @@ namespace daymark::firmware {
 
 namespace {
 
-/// How often time is looked at without a request.
+/// How often the governor checks the time while there are no requests.
 constexpr Millis idle_period = seconds(1);
 
-/// The longest request: an enrolment or a leaf with everything at its bound, and what CBOR adds.
-/// What memory does not hold is read where it lies in the flash.
+/// The longest request: an enrolment or leaf of the maximum size, plus CBOR overhead. A request
+/// that does not fit in memory is read in place from flash.
 constexpr std::size_t request_room = std::size_t{20} << 10U;
 constexpr std::size_t request_memory = std::size_t{1} << 10U;
 constexpr std::size_t cbor_room = 128;
@@ -31,8 +31,8 @@ static_assert(order_most + order::charter_size_max + cbor_room <= request_room);
 static_assert(order_most + order::leaf_size_max + tlog::path_max * sizeof(Digest) + cbor_room <=
               request_room);
 
-// All memory there is beside the stack. Objects are made in place: a static constructor would run
-// unseen, and a destructor never.
+// All memory except the stack. Objects are constructed in place, because a static constructor would
+// run implicitly and a destructor would never run.
 alignas(16) Byte frame_space[request_memory + frame_overhead];
 Byte response_space[governor::response_size_max];
 alignas(CfiFlash) Byte flash_space[sizeof(CfiFlash)];
@@ -52,7 +52,8 @@ alignas(governor::ImageDoor) Byte door_space[sizeof(governor::ImageDoor)];
   platform.maker = page.maker;
   platform.peak = page.peak;
   platform.firmware = handover.image;
-  platform.level = Level::host_signed;  // a simulated machine: its host reads flash and memory
+  platform.level =
+      Level::host_signed;  // a simulated machine, whose host can read its flash and memory
   auto* const storage = new (storage_space) governor::FlashStorage(flash);
   auto* const chip = new (governor_space) governor::Governor(platform, *storage, random);
   crypto::erase(platform.chip.seed);
@@ -60,7 +61,7 @@ alignas(governor::ImageDoor) Byte door_space[sizeof(governor::ImageDoor)];
   return chip;
 }
 
-/// Of a chip that could start.
+/// The objects of a chip that has started successfully.
 struct Started {
   governor::Governor& chip;
   governor::ImageDoor& door;
@@ -94,7 +95,7 @@ void serve(Channel& channel, const Started& started, ByteView request) {
   }
 }
 
-/// The device could not start: it says why to whoever asks.
+/// Answers every request with the error that prevented the start.
 [[noreturn]] void run_refusing(Channel& channel, Error fault) {
   while (true) {
     ByteView request;
@@ -105,7 +106,7 @@ void serve(Channel& channel, const Started& started, ByteView request) {
 }
 
 [[noreturn]] void run() {
-  // Started by something else than the first stage: there is no key to run with.
+  // The first stage did not start this image, so there is no key.
   if (handover.mark != governor::handover_mark) reset_machine();
   auto* const random = new (random_space) DeviceRandom;
   auto* const flash = new (flash_space) CfiFlash;

@@ -1,4 +1,4 @@
-// What most sources of the image read, compiled once per processor (script/firmware).
+// The headers that most sources include, precompiled for each architecture (script/firmware).
 #pragma once
 
 #include <algorithm>

@@ -41,7 +41,7 @@ ByteView sign(ByteView request) {
   return response_space;
 }
 
-/// Whatever lies there: what the first stage has locked away ends the machine.
+/// Reads any address. Reading the region that the first stage has locked stops the machine.
 ByteView read_memory(ByteView request) {
   if (request.size() != 8) return {};
   const auto address = static_cast<Address>(get_big_endian<std::uint64_t>(request.first<8>()));

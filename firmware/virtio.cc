@@ -49,7 +49,7 @@ std::size_t VirtioQueue::take() {
   order_memory();
   const std::size_t size = used_.ring[taken_ % slots].size;
   ++taken_;
-  // The device's word is no bound.
+  // The size that the device reports is not trusted.
   return size < descriptors_[0].size ? size : descriptors_[0].size;
 }
 

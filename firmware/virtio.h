@@ -25,10 +25,10 @@ class VirtioQueue {
 
   [[nodiscard]] bool is_done() const { return is_posted() && used_.index != taken_; }
 
-  /// Takes a finished buffer back: how many bytes the device wrote.
+  /// Reclaims a finished buffer, and returns how many bytes the device wrote.
   [[nodiscard]] std::size_t take();
 
-  /// Wishes no interrupt for finished buffers.
+  /// Asks the device not to interrupt when a buffer is finished.
   void poll_only() { available_.flags = 1; }
 
  private:
@@ -67,14 +67,14 @@ class VirtioQueue {
 
 class VirtioDevice {
  public:
-  /// Looks for the first device of this kind and resets it. False where there is none.
+  /// Finds and resets the first device of this kind. Returns false if there is none.
   [[nodiscard]] bool find(VirtioKind kind);
   void attach(unsigned index, VirtioQueue& queue);
-  /// After all queues are attached.
+  /// Call this after all queues are attached.
   void start();
   /// Tells the device that queue `index` has something new.
   void notify(unsigned index);
-  /// Quietens the device's interrupt.
+  /// Acknowledges the device's interrupt.
   void acknowledge();
 
   [[nodiscard]] unsigned interrupt() const { return interrupt_; }

@@ -1,4 +1,4 @@
-// Memory for one object at a time: working memory whose users come one after the other.
+// Storage for one object at a time, which successive steps of a computation reuse.
 #pragma once
 
 #include <cstddef>
@@ -13,7 +13,7 @@ namespace daymark {
 template <std::size_t Size>
 class Arena {
  public:
-  /// A new object in the place of the one before, which ends without a word.
+  /// Constructs a new object over the previous one, without running its destructor.
   template <class T>
   [[nodiscard]] T& start() {
     static_assert(sizeof(T) <= Size && alignof(T) <= alignment);

@@ -7,7 +7,7 @@ namespace {
 constexpr std::size_t head_checked = 12;
 constexpr ByteArray<4> frame_mark{'D', 'M', frame_version, 0};
 
-/// Remainders of the sixteen values of four bits: a table of 64 bytes, as a chip has little room.
+/// The CRC table for four bits at a time. It takes only 64 bytes, as a chip has little memory.
 constexpr std::array<std::uint32_t, 16> make_remainders() {
   std::array<std::uint32_t, 16> out{};
   for (std::uint32_t value = 0; value < out.size(); ++value) {
@@ -25,7 +25,7 @@ std::uint32_t number_at(ByteView bytes, std::size_t offset) {
   return get_big_endian<std::uint32_t>(bytes.subspan(offset).first<4>());
 }
 
-/// Whether a head may begin here, as far as the bytes go.
+/// Whether the bytes received so far could be the start of a frame header.
 bool may_begin(ByteView bytes) {
   const std::size_t seen = bytes.size() < frame_mark.size() ? bytes.size() : frame_mark.size();
   return equal(bytes.first(seen), ByteView(frame_mark).first(seen));
@@ -37,7 +37,7 @@ bool head_is_sound(ByteView bytes) {
 
 enum class At : std::uint8_t { nothing, part, whole, oversize };
 
-/// What `left`, the rest of a stream, begins with.
+/// Classifies the start of `left`, the rest of the stream.
 At judge_front(ByteView left, std::size_t body_max, FrameSearch& out) {
   if (!may_begin(left)) return At::nothing;
   if (left.size() < frame_head_size) return At::part;

@@ -1,11 +1,11 @@
-// Frames: how messages travel on a stream, between processes and over a chip's channel.
+// The framing of messages on a stream, between processes and over a chip's channel.
 //
 //   frame = "DM" | version 1 | 0 | number (4) | size (4) | CRC-32 of these 12 bytes (4)
 //           | body (size bytes) | CRC-32 of the body (4)
 //
-// Numbers have their most significant byte first. An answer carries the number of its request, so
-// that a late answer to somebody else is told apart. The checksums find what a line loses or a peer
-// leaves half said, and where the next frame begins; they protect against nobody's intent.
+// Numbers are big-endian. A response carries its request's number, so that a late response to
+// another request can be recognised. The checksums detect lost bytes and truncated frames, and help
+// to find the next frame. They do not protect against an attacker.
 #pragma once
 
 #include <cstdint>
@@ -31,18 +31,18 @@ struct FrameHead {
 [[nodiscard]] ByteArray<frame_head_size> frame_head(FrameHead head);
 [[nodiscard]] ByteArray<frame_tail_size> frame_tail(ByteView body);
 
-/// What the front of a stream holds.
+/// The result of searching a stream for its first frame.
 struct FrameSearch {
-  std::size_t skipped = 0;  ///< bytes before the frame that belong to none
-  bool whole = false;       ///< a frame is there with all its bytes
-  bool oversize = false;    ///< a sound head announces more than the bound; `skipped` leads to it
+  std::size_t skipped = 0;  ///< bytes of garbage before the frame
+  bool whole = false;       ///< a complete frame was found
+  bool oversize = false;    ///< the valid header at `skipped` announces too large a body
   std::uint32_t number = 0;
   ByteView body;
-  std::size_t end = 0;  ///< bytes done with: up to the end of the frame, or `skipped` without one
+  std::size_t end = 0;  ///< bytes consumed: up to the end of the frame, or else `skipped`
 };
 
-/// Looks for the first frame in what was received so far, passing over whatever is none. What is
-/// left behind `end` without a whole frame may be the beginning of one. `body` views `received`.
+/// Finds the first frame in the bytes received so far, and skips anything else. If no frame is
+/// complete, the bytes after `end` may be the start of one. `body` is a view of `received`.
 [[nodiscard]] FrameSearch find_frame(ByteView received, std::size_t body_max);
 
 }  // namespace daymark

@@ -1,4 +1,4 @@
-// Objects made new where they lie.
+// Reconstructs an object in place.
 #pragma once
 
 #include <memory>
@@ -7,8 +7,8 @@
 
 namespace daymark {
 
-/// Makes `object` what a new one of `arguments` is. Assignment of a new one would build that on the
-/// stack first, of which a chip has little.
+/// Replaces `object` with one that is constructed from `arguments`. An assignment would first build
+/// a temporary on the chip's small stack.
 template <class T, class... Arguments>
 void renew(T& object, Arguments&&... arguments) {
   static_assert(std::is_trivially_destructible_v<T>);

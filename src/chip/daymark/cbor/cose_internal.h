@@ -1,4 +1,4 @@
-// The bytes that a COSE signature covers, for whoever keeps the key elsewhere.
+// The bytes that a COSE signature covers, for signers whose key is stored elsewhere.
 #pragma once
 
 #include <string_view>
@@ -8,7 +8,7 @@
 
 namespace daymark::cbor::internal {
 
-/// What a signature stands for beside the payload.
+/// What a signature covers besides the payload.
 struct SignedContext {
   KeyId key;
   std::string_view purpose;

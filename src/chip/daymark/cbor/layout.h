@@ -1,12 +1,12 @@
-// Structures as lists of fields: said once, read and written by one walk over the list.
+// Describes a structure once as a list of fields, from which it is both read and written.
 //
 //   constexpr auto head = layout<StreamHead>(items(2), DAYMARK_MEMBER(StreamHead, seq),
 //                                            DAYMARK_MEMBER(StreamHead, hash));
 //   DAYMARK_CHECK(read_layout(in, head, out));
 //   put_layout(writer, head, out);
 //
-// A field takes 8 bytes; the statements that read and write one take three to five times as many.
-// What one field can't say alone (which values go together, lists, versions) stays with the caller.
+// A field takes 8 bytes, and code that reads and writes it would take three to five times as many.
+// The caller handles lists, versions and rules that involve several fields.
 #pragma once
 
 #include <array>
@@ -34,10 +34,10 @@ inline constexpr std::uint64_t span_seconds_max = 3'155'760'000;
 /// The largest time or span in milliseconds; sums of two do not overflow.
 inline constexpr std::uint64_t millis_max = (std::uint64_t{1} << 62U) - 1;
 
-/// How a member travels, and what it is in memory.
+/// A field's encoding, and its type in memory.
 enum class Form : std::uint8_t {
-  items,         ///< no member: an array of exactly `most` items begins
-  number,        ///< unsigned of `size` bytes, at most `most`; any where `most` is 0
+  items,         ///< not a field: starts an array of exactly `most` items
+  number,        ///< unsigned of `size` bytes, at most `most` unless that is 0
   millis,        ///< UnixMillis or Millis; negative ones are written as 0
   unix_seconds,  ///< UnixMillis, whole seconds on the wire
   span_seconds,  ///< Millis, whole seconds on the wire
@@ -46,7 +46,7 @@ enum class Form : std::uint8_t {
   view,    ///< ByteView of `size` to `most` bytes
   text,    ///< std::string_view of at most `most` bytes
   raw,     ///< the same, a byte string on the wire
-  option,  ///< bool: false stands for null, true for the next `size` fields
+  option,  ///< bool: false is encoded as null, true as the next `size` fields
 };
 
 /// One field of a structure.
@@ -94,7 +94,7 @@ void put_fields(Writer& out, std::span<const Field> fields, const Byte* from);
 template <class Member>
 [[nodiscard]] consteval Field field_at(std::size_t offset, FieldId name = no_field,
                                        std::size_t most = 0) {
-  if (offset > 0xFFFF || most > 0xFFFF) std::abort();  // no constant, so that nothing compiles
+  if (offset > 0xFFFF || most > 0xFFFF) std::abort();  // fails constant evaluation
   constexpr Form form = internal::form_of<Member>();
   static_assert(form != Form::bytes || alignof(Member) == 1, "no bytes in place");
   static_assert(std::is_trivially_copyable_v<Member>);
@@ -115,12 +115,12 @@ template <class Member>
   return field;
 }
 
-/// A bool that says whether the next `count` fields are there; null stands for them where not.
+/// A bool that says whether the next `count` fields are present. If not, one null replaces them.
 [[nodiscard]] constexpr Field option(std::uint8_t count, Field flag) {
   return {flag.offset, flag.name, 0, Form::option, count};
 }
 
-/// The fields of a `Structure`, in the order in which they travel.
+/// The fields of a `Structure`, in the order of their encoding.
 template <class Structure, std::size_t Count>
 struct Layout {
   std::array<Field, Count> fields;
@@ -132,7 +132,7 @@ template <class Structure, class... Fields>
   return {{fields...}};
 }
 
-/// Reads all fields into `out`. On an error, the Reader's own, `out` is unspecified.
+/// Reads all fields into `out`. After an error, which is the Reader's, `out` is unspecified.
 template <class Structure, std::size_t Count>
 [[nodiscard]] Result<void> read_layout(Reader& in, const Layout<Structure, Count>& layout,
                                        Structure& out) {

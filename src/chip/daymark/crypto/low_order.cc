@@ -17,7 +17,7 @@ constexpr std::array<KeyBytes, 2> order_eight{
 
 constexpr Byte sign_cleared = 0x7F;
 
-/// Whether all bytes but the first are `filling`, the last without the sign.
+/// Whether all bytes except the first equal `filling`, ignoring the sign bit in the last.
 bool is_filled(const KeyBytes& bytes, Byte filling) {
   for (std::size_t i = 1; i < bytes.size() - 1; ++i) {
     if (bytes[i] != filling) return false;
@@ -27,8 +27,8 @@ bool is_filled(const KeyBytes& bytes, Byte filling) {
 
 }  // namespace
 
-/// Every encoding of such a point but for the sign bit: y is 0 or 1, one of two numbers, or, where
-/// p = 2^255 - 19, p - 1, p or p + 1.
+/// Ignoring the sign bit, such a point has y = 0, 1, one of the two values of order eight, or p -
+/// 1, p or p + 1, where p = 2^255 - 19.
 bool is_low_order(const PublicKey& key) {
   KeyBytes bytes = key.bytes;
   bytes.back() &= sign_cleared;

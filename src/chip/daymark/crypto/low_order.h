@@ -1,13 +1,13 @@
-// Keys under which no signature counts (PROTOCOL §1.3).
+// Detects weak public keys, whose signatures are never accepted (PROTOCOL §1.3).
 #pragma once
 
 #include "daymark/crypto/ports.h"
 
 namespace daymark::crypto {
 
-/// Whether `key` encodes a point of low order, canonically or not: libsodium's own list (its
-/// ge25519_has_small_order). A verifier that let one pass would take signatures by anybody, so
-/// whoever keeps keys refuses it before anything is signed. Pure.
+/// Whether `key` encodes a point of low order, canonically or not, as libsodium's
+/// ge25519_has_small_order does. Anybody can forge signatures for such a key, so code that stores
+/// keys rejects it before anything is signed. It has no side effects.
 [[nodiscard]] bool is_low_order(const PublicKey& key);
 
 }  // namespace daymark::crypto

@@ -18,7 +18,7 @@ constexpr std::size_t author_at = 48;
 constexpr std::size_t seal_at = 80;
 constexpr std::size_t sum_at = boot_record_size - 4;
 
-/// All that a seal covers.
+/// The bytes that the seal covers.
 ByteArray<boot_record_size> unsealed(const BootRecord& record) {
   ByteArray<boot_record_size> out{};
   copy_bytes(bytes_of(record_mark), out);

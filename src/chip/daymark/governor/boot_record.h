@@ -1,12 +1,12 @@
-// The boot sector: which images a chip was told to start, tried to start and saw start.
+// The boot sector records which images were approved, which were tried and which started.
 //
 //   sector = record…
 //   record = "DBR1" | step (4) | version (8) | image (32) | author (32) | seal (32) | zeros (12)
 //            | CRC-32 of all before (4)
 //
 // A record's seal is an HMAC under its author's boot key, which the first stage derives from the
-// chip's secret and the author's digest: an image can write records in its own name and in no other
-// one. Records are only ever added, so that the newest version that started never falls.
+// chip's secret and the author's digest. An image can therefore write records only in its own name.
+// Records are only appended, so the version of the newest started image never decreases.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +16,9 @@
 namespace daymark::governor {
 
 enum class BootStep : std::uint32_t {
-  approved = 1,  ///< by the running image, once a `firmware` order has bound
+  approved = 1,  ///< by the running image, once a `firmware` order has taken effect
   tried = 2,     ///< by the first stage, before it starts an image that has not yet started
-  started = 3,   ///< by that image, once it has answered
+  started = 3,   ///< by that image, once it has answered a request
 };
 
 struct ImageName {
@@ -40,13 +40,13 @@ inline constexpr std::size_t boot_record_size = 132;
 [[nodiscard]] ByteArray<boot_record_size> write_boot_record(const BootRecord& record,
                                                             const Digest& boot_key);
 
-/// Reads a record's form. Errors: errc::gov_storage.
+/// Parses a record without checking its seal. Errors: errc::gov_storage.
 [[nodiscard]] Result<BootRecord> read_boot_record(ByteView cell);
 
 /// Whether the holder of `boot_key` wrote it.
 [[nodiscard]] bool is_sealed(const BootRecord& record, const Digest& boot_key);
 
-/// Cells of the boot sector, from the oldest on. Not thread-safe.
+/// The cells of the boot sector, oldest first. Not thread-safe.
 class BootBook {
  public:
   explicit BootBook(Flash& flash) : flash_(flash) {}
@@ -54,9 +54,9 @@ class BootBook {
   /// How many cells a sector has; those that were never written are blank.
   [[nodiscard]] std::size_t cells() const;
   [[nodiscard]] bool is_blank(std::size_t cell) const;
-  /// Errors: errc::gov_storage for what a loss of power left.
+  /// Errors: errc::gov_storage for a record that a power loss left incomplete.
   [[nodiscard]] Result<BootRecord> read(std::size_t cell) const;
-  /// Errors: errc::gov_storage, also where the sector is full.
+  /// Errors: errc::gov_storage, also if the sector is full.
   [[nodiscard]] Result<void> append(const BootRecord& record, const Digest& boot_key);
 
  private:

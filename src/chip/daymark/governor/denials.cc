@@ -28,7 +28,7 @@ Millis time_denied_only_by(const DenialPeriod& one, const State& state, const De
   return std::max(Millis{}, until - from);
 }
 
-/// If all places are taken, the denial that adds the least time to the others gives way.
+/// If all slots are in use, this evicts the denial that adds the least time to the others.
 DenialPeriod& place_for(State& state, const DenialPeriod& added) {
   DenialPeriod* least = state.third.denials.data();
   for (DenialPeriod& denial : state.third.denials) {
@@ -55,7 +55,7 @@ bool add_denial(State& state, const DenialPeriod& denial, std::string_view reaso
 
 UnixMillis denied_until(const State& state, const ClockReading& clock) {
   UnixMillis out;
-  // The places are in no order, so each pass may find one more renewal.
+  // The slots are unordered, so each pass may find one more renewal.
   for (std::size_t pass = 0; pass < denials_max; ++pass) {
     for (const DenialPeriod& denial : state.third.denials) {
       const bool counts = denial.held && (has_started(denial.from, clock) || denial.from <= out);

@@ -104,7 +104,7 @@ Result<void> FirstStage::open_secrets() {
   return ok();
 }
 
-/// A chip that has written anything had secrets: without them it is no new chip.
+/// A chip that has written anything once had secrets, so it must not generate new ones.
 Result<void> FirstStage::draw_secrets() {
   FlashStorage storage(flash_);
   DAYMARK_TRY(const std::uint64_t count, storage.counter());
@@ -120,8 +120,7 @@ Result<void> FirstStage::draw_secrets() {
   return flash_.program(key_sector, 0, key_page);
 }
 
-/// Reads the book from its beginning; a record that its author's key doesn't seal counts for
-/// nothing.
+/// Replays the boot records from the start, and ignores any whose seal is not its author's.
 void FirstStage::replay(std::optional<ImageName>& next, unsigned& tries) {
   const BootBook book(flash_);
   for (std::size_t cell = 0; cell < book.cells() && !book.is_blank(cell); ++cell) {
@@ -159,7 +158,7 @@ Result<unsigned> FirstStage::load(const Digest& image) {
 Result<void> FirstStage::start(const Choice& choice, Handover& out) {
   DAYMARK_TRY(const unsigned slot, load(choice.name.image));
   if (choice.trial) {
-    // Before the start: an image that hangs has used up a trial.
+    // This is recorded before the start, so that an image that hangs uses up an attempt.
     const BootRecord tried{BootStep::tried, choice.name, Digest{}, Digest{}};
     DAYMARK_CHECK(BootBook(flash_).append(tried, boot_key_of(Digest{})));
   }

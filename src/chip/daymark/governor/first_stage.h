@@ -1,16 +1,16 @@
-// What runs before the governor and never changes: it holds the chip's secret, starts no image but
-// the maker's or one that a proven `firmware` order approved, and gives each image a key of its own
-// (PROTOCOL §6.4; TCG DICE Layering Architecture 1.0). The machine's part, which locks the secret
-// away and jumps, is firmware/first_stage_main.cc.
+// The immutable first boot stage. It holds the chip's secret, starts only the maker's image or one
+// that a proven `firmware` order approved, and gives each image its own key (PROTOCOL §6.4; TCG
+// DICE Layering Architecture 1.0). The machine-specific part, which locks the secret and jumps to
+// the image, is firmware/first_stage_main.cc.
 //
 //   boot key of an image  = HMAC(secret, "daymark boot v1", digest)       it seals boot records
 //   image secret          = HMAC(secret, "daymark image v1", digest)      handed to the image
 //   image key             = HMAC(image secret, "daymark image key v1")    Ed25519 seed
 //   identity key          = HMAC(secret, "daymark identity v1")           Ed25519 seed
 //
-// How an image becomes the next one: the running image, which obeys proven orders only, seals a
-// record that names the digest; the first stage tries that image, at most three times, until it has
-// sealed that it answers. From then on no older one starts. The first link is the maker's.
+// For an update, the running image, which obeys only proven orders, seals a record with the new
+// image's digest. The first stage tries the new image at most three times. Once that image has
+// sealed a record that it works, no older one starts. The chain begins with the maker's image.
 #pragma once
 
 #include <optional>
@@ -21,7 +21,7 @@
 
 namespace daymark::governor {
 
-/// How often an image is tried that has not yet answered.
+/// How many times a new image is started without confirming that it works.
 inline constexpr unsigned trials_max = 3;
 
 // An image's sector: "DIM1" | size (4) | CRC-32 of both (4) | zeros (4) | image …, and near its end
@@ -31,11 +31,11 @@ inline constexpr std::size_t certificate_room = 2048;
 inline constexpr std::size_t certificate_size_max = 512;
 
 [[nodiscard]] ByteArray<image_head_size> write_image_head(std::uint32_t size);
-/// The image that `sector` says to hold; what it is, only its digest says. Errors:
+/// The image in `sector`, which is not trusted until its digest is checked. Errors:
 /// errc::gov_storage.
 [[nodiscard]] Result<ByteView> read_image(ByteView sector);
 
-/// Where the certificate stands in a sector of this size, and how much room the image has.
+/// The certificate's offset in a sector of this size, which also limits the image's size.
 [[nodiscard]] constexpr std::size_t certificate_at(std::size_t sector_size) {
   return sector_size - certificate_room;
 }
@@ -47,7 +47,7 @@ inline constexpr std::size_t certificate_size_max = 512;
 struct Handover {
   std::uint32_t mark = 0;   ///< handover_mark
   std::uint32_t slot = 0;   ///< sector of the running image
-  std::uint32_t trial = 0;  ///< 1: the image has not yet sealed that it answers
+  std::uint32_t trial = 0;  ///< 1 until the image has confirmed that it works
   std::uint32_t zero = 0;
   std::uint64_t version = 0;
   Digest image{};
@@ -68,8 +68,8 @@ inline constexpr std::string_view image_certificate_purpose = "daymark image cer
 /// Not thread-safe. `flash` and `random` must outlive it.
 class FirstStage {
  public:
-  /// `own` is the first stage's own digest, `image_space` where an image runs: what is started is
-  /// what was measured there.
+  /// `own` is the first stage's digest. An image is measured in `image_space`, where it also runs,
+  /// so that it cannot change in between.
   FirstStage(Flash& flash, Random& random, const Digest& own, MutableBytes image_space)
       : flash_(flash), random_(random), own_(own), space_(image_space) {}
 
@@ -79,9 +79,9 @@ class FirstStage {
   FirstStage& operator=(FirstStage&&) = delete;
   ~FirstStage();
 
-  /// Leaves in `image_space` the image to start, and in `out` what to give it. The caller then
-  /// makes key_sector unreachable. Errors: errc::gov_storage where no image may start,
-  /// errc::gov_state_lost where the chip had keys and they are gone.
+  /// Loads the image to start into `image_space`, and fills in `out` for it. The caller must then
+  /// make key_sector unreachable. Errors: errc::gov_storage if no image may start,
+  /// errc::gov_state_lost if the chip's keys are gone.
   [[nodiscard]] Result<void> prepare(Handover& out);
 
  private:

@@ -23,7 +23,7 @@ constexpr std::size_t padded(std::size_t size) {
   return (size + word - 1) / word * word;
 }
 
-/// Bytes of the record at `offset`, seal and content; nothing where there is none.
+/// The seal and content of the record at `offset`, if there is one.
 std::optional<ByteView> record_at(ByteView sector, std::size_t offset) {
   if (sector.size() - offset < record_head) return std::nullopt;
   const std::size_t size = word_of(sector, offset);
@@ -52,7 +52,7 @@ bool is_erased(ByteView bytes) {
   return std::ranges::all_of(bytes, [](Byte byte) { return byte == erased; });
 }
 
-/// Steps counted behind the head of a counter sector: its words are used up from the front.
+/// The number of increments after a counter sector's header. Each clears the next word.
 std::size_t steps_in(ByteView sector) {
   std::size_t low = 0;
   std::size_t high = (sector.size() - counter_head) / word;
@@ -67,7 +67,7 @@ std::size_t steps_in(ByteView sector) {
   return low;
 }
 
-/// What a counter sector says; nothing where its head is torn or erased.
+/// The value of a counter sector, or nothing if its header is torn or erased.
 std::optional<std::uint64_t> count_of(ByteView sector) {
   if (crc32(sector.first(8)) != word_of(sector, 8)) return std::nullopt;
   return get_big_endian<std::uint64_t>(sector.first<8>()) + steps_in(sector);
@@ -75,7 +75,7 @@ std::optional<std::uint64_t> count_of(ByteView sector) {
 
 }  // namespace
 
-/// What was programmed is read back: worn flash is noticed where it happens.
+/// Reads the data back, so that worn flash is detected at once.
 Result<void> FlashStorage::program(unsigned sector, std::size_t offset, ByteView bytes) {
   DAYMARK_CHECK(flash_.program(sector, offset, bytes));
   const ByteView held = flash_.sector(sector).subspan(offset, bytes.size());
@@ -93,7 +93,7 @@ Result<void> FlashStorage::begin(unsigned index) {
   return flash_.erase(sector_);
 }
 
-/// Pieces of other lengths than a multiple of 4 must be the last.
+/// Only the last piece may have a length that is not a multiple of 4.
 Result<void> FlashStorage::append(ByteView piece) {
   const std::size_t offset = start_ + record_head + sizeof(Digest) + size_;
   if (size_ % word != 0 || size_ + piece.size() > slot_size_max - sizeof(Digest)) {
@@ -126,7 +126,7 @@ Result<std::uint64_t> FlashStorage::counter() {
   return std::max(first.value_or(0), second.value_or(0));
 }
 
-/// The head is programmed with its checksum last, so that a torn one counts for nothing.
+/// The checksum is programmed last, so that a torn header is ignored.
 Result<void> FlashStorage::open_counter(unsigned sector, std::uint64_t base) {
   if (!is_erased(flash_.sector(sector))) DAYMARK_CHECK(flash_.erase(sector));
   ByteArray<counter_head> head{};

@@ -3,9 +3,9 @@
 //   slot sector    = record…   record = size (4) | all bits of size inverted (4) | seal | content
 //   counter sector = base (8) | CRC-32 of base (4) | a cleared word for each step since base
 //
-// A slot's records follow one another, so that a sector is erased once in a dozen saves or more. A
-// record's head is programmed last: without it nothing was stored. Of the two counter sectors the
-// higher one counts; when it is full, the other one is erased and goes on from there.
+// A slot's records are appended, so that a sector is erased at most once in a dozen saves. A
+// record's header is programmed last, and a record without one is ignored. The counter sector with
+// the higher value is current. When it is full, the other one is erased and continues the count.
 #pragma once
 
 #include "daymark/governor/flash.h"

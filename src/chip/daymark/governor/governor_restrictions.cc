@@ -103,7 +103,7 @@ Result<void> Governor::take_finding(const order::OrderMessage& message,
   return ok();
 }
 
-/// Ends the denials that were decided no later than it was issued.
+/// A restoration ends the denials that were decided no later than it was issued.
 bool Governor::take_restoration(const order::ProvenOrder& proven) {
   const UnixMillis issued = proven.order().issued;
   // Nobody vouches for the issue time of an order without a proof. It ends no denial in advance,

@@ -31,7 +31,7 @@ Result<ImageOp> read_image_op(cbor::Reader& in) {
   return piece ? ImageOp::piece : ImageOp::statement;
 }
 
-/// As they travel: not yet within any bound.
+/// The arguments as they were received, before their ranges are checked.
 struct PieceArguments {
   std::uint64_t offset = 0;
   std::uint64_t size = 0;
@@ -50,7 +50,7 @@ Result<ImagePiece> read_piece(cbor::Reader& in) {
   const auto [offset, size, bytes] = given;
   const std::uint64_t end = offset + bytes.size();
   const bool last = end == size;
-  // Bounded by any sector: the sum can't wrap.
+  // No sector is this large, and the limit keeps the sum from overflowing.
   if (size > UINT32_MAX || offset > size || end > size || offset % image_piece_max != 0 ||
       (!last && bytes.size() != image_piece_max)) {
     return fail(errc::gov_message, field::image);
@@ -121,7 +121,8 @@ Result<void> ImageDoor::on_piece(cbor::Reader& in, const ApprovedFirmware& appro
   return ok();
 }
 
-/// In sequence, from an erased sector on; the head comes last, so that half an image is none.
+/// Pieces are written in sequence to an erased sector. The header is written last, so that a
+/// partial image is ignored.
 Result<void> ImageDoor::store(const ImagePiece& piece) {
   const unsigned slot = from_.slot == image_sector ? image_sector + 1 : image_sector;
   const std::size_t room = certificate_at(flash_.sector(slot).size()) - image_head_size;
@@ -163,7 +164,7 @@ Result<void> ImageDoor::append(BootStep step, const ImageName& name) {
 
 Result<void> ImageDoor::note(const ApprovedFirmware& approved) {
   const bool newer = approved.version > std::max(noted_, from_.version);
-  // The first stage believes nobody who has not been seen to answer.
+  // The first stage accepts approvals only from an image that has confirmed its start.
   if (!confirmed_ || !newer || approved.image == from_.image) return ok();
   DAYMARK_CHECK(append(BootStep::approved, {approved.version, approved.image}));
   noted_ = approved.version;

@@ -1,12 +1,12 @@
-// The doors of a chip's images, beside the governor's own: a piece of the next image, and a
-// statement which image runs.
+// The two messages that a chip's firmware handles besides the governor's. One writes a piece of the
+// next image, and the other reports which image is running.
 //
 //   image piece     [1, 21, offset, size of the image, bytes]  ->  [1, 0, bytes written]
 //   image statement [1, 22, nonce]  ->  [1, 0, [certificate, statement]]
 //
-// A piece is taken only while an approved image waits that does not run, and goes into the slot
-// that does not run; what stands there starts if its digest is the approved one, and not otherwise.
-// The list of every door, docs/spec/governor-messages.md, names both (doors.cc).
+// A piece is accepted only while an approved image is not running yet, and is written to the
+// inactive slot. That slot's image starts only if it has the approved digest.
+// docs/spec/governor-messages.md lists both messages (doors.cc).
 #pragma once
 
 #include "daymark/governor/first_stage.h"
@@ -32,24 +32,24 @@ struct ImagePiece {
 void write_image_piece(const ImagePiece& piece, cbor::Writer& writer);
 void write_image_statement(ByteView nonce, cbor::Writer& writer);
 
-/// Whether a request is for these doors and not for the governor.
+/// Whether a request is an image message rather than one for the governor.
 [[nodiscard]] bool is_for_image_door(ByteView request);
 
-/// Not thread-safe. What it is made of must outlive it.
+/// Not thread-safe. The constructor's arguments must outlive it.
 class ImageDoor {
  public:
   ImageDoor(Flash& flash, const Handover& from, const crypto::PublicKey& chip, const BootId& boot);
 
-  /// Answers one request of these doors. Errors: errc::buffer_too_small alone.
+  /// Answers one image message. Errors: only errc::buffer_too_small.
   [[nodiscard, gnu::noinline]] Result<ByteView> handle(ByteView request,
                                                        const ApprovedFirmware& approved,
                                                        MutableBytes response);
 
-  /// Seals what a proven order has approved, once, and not before `confirm`. Errors:
-  /// errc::gov_storage.
+  /// Appends a boot record for the approved firmware, once. It does nothing before `confirm`.
+  /// Errors: errc::gov_storage.
   [[nodiscard]] Result<void> note(const ApprovedFirmware& approved);
 
-  /// The image has answered: from now on no older one starts. Errors: errc::gov_storage.
+  /// Records that this image works, after which no older one starts. Errors: errc::gov_storage.
   [[nodiscard]] Result<void> confirm();
 
  private:
@@ -66,7 +66,7 @@ class ImageDoor {
   const crypto::PublicKey& chip_;
   const BootId& boot_;
   std::uint64_t noted_ = 0;    ///< newest version sealed
-  std::uint32_t written_ = 0;  ///< of the image that is being put in
+  std::uint32_t written_ = 0;  ///< bytes of the image being installed
   bool confirmed_ = false;
 };
 

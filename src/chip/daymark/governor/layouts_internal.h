@@ -18,8 +18,8 @@ template <class Enum>
   return static_cast<std::size_t>(last);
 }
 
-/// [kind, stream, order, binds at, until], without its head: a pending order goes on behind it. The
-/// caller checks the kind.
+/// [kind, stream, order, binds at, until] without the array header, because a pending order has
+/// more fields after these. The caller checks the kind.
 inline constexpr auto announced_layout =
     cbor::layout<Announced>(DAYMARK_MEMBER(Announced, kind, no_field, order::order_kind_count),
                             DAYMARK_MEMBER(Announced, stream, no_field, up_to(order::Stream::chip)),

@@ -1,11 +1,11 @@
-// What release 810b736 saved, as a chip of this version goes on with it.
+// Reads the state that release 810b736 saved, and converts it to the current form.
 //
 //   history      [fleet head, own head, checkpoint]
 //   licences     [current, next, last leaf, chain, [denial…], request / null]
 //   restrictions [[announced…], suspension / null, [served…], policy, firmware, [appealed…]]
 //
-// Orders stood in a queue there, several of one kind behind each other. Of each place the one that
-// binds last goes on, but a suspension that is active: the others are offered again by their feed.
+// That release queued several orders of one kind. For each slot, the one that takes effect last is
+// kept, but an active suspension takes precedence. The order feed offers the others again.
 #include <algorithm>
 
 #include "daymark/governor/fields_internal.h"
@@ -18,7 +18,7 @@ namespace {
 using cbor::read_layout;
 using cbor::Reader;
 
-/// Most entries of the lists.
+/// The maximum number of appeals in the list.
 constexpr std::size_t appealed_max = 4;
 
 /// An announced order and what it sets.
@@ -145,8 +145,8 @@ Result<void> read_licence(Reader& in, Terms& out, TeraOps& used) {
   return out.leaf.kind == order::LeafKind::licence ? ok() : fail(errc::gov_state, field::licence);
 }
 
-/// The second licence waited for the end of the first: its terms still do, and its time and
-/// allowance count at once.
+/// The second licence was waiting for the first to end. Its terms continue to wait, but its
+/// validity and allowance apply at once.
 Result<void> read_licences(Reader& in, State& out) {
   DAYMARK_CHECK(in.enter_array_of(6));
   TeraOps unused;

@@ -1,4 +1,4 @@
-// The saved state as lists of fields, in the order in which they travel.
+// The saved state as lists of fields, in the order of their encoding.
 //
 //   state = [3, identity, history, licences, restrictions, meters, refusals]
 //         / [4, the same, third]
@@ -23,7 +23,7 @@ inline constexpr auto identity_layout = cbor::layout<State>(
     DAYMARK_MEMBER(State, other_role, no_field, up_to(OtherCharter::left)),
     DAYMARK_MEMBER(State, left_at));
 
-/// Behind the front of the history: [fleet head, own head, checkpoint
+/// The start of the history, after its array header: [fleet head, own head, checkpoint, …
 inline constexpr auto heads_layout = cbor::layout<State>(
     cbor::items(2), DAYMARK_MEMBER(State, fleet.seq), DAYMARK_MEMBER(State, fleet.hash),
     cbor::items(2), DAYMARK_MEMBER(State, own.seq), DAYMARK_MEMBER(State, own.hash), cbor::items(2),

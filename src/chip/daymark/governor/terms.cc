@@ -53,7 +53,7 @@ bool classes_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
   return newer.job_classes == 0 || (before & ~newer.job_classes) == 0;
 }
 
-/// 0 stands for "not bounded".
+/// 0 means unlimited.
 bool link_no_narrower(const order::Leaf& newer, const order::Leaf& older) {
   if (newer.link_megabytes_per_second == 0) return true;
   return older.link_megabytes_per_second != 0 &&
@@ -108,7 +108,7 @@ TermStarts& starts_of(State& state, Term term) {
   return state.third.starts[static_cast<std::size_t>(term)];
 }
 
-/// Derives from the starts of the single terms whether any waits, and which is first.
+/// Works out from the start times of the terms whether any is pending, and which starts first.
 void note_announcements(State& state) {
   Terms& next = state.next;
   next.held = !state.current.held;
@@ -202,8 +202,8 @@ bool remove_caps(ThirdEditionState& third, Predicate is_removed) {
   return third.cap_count != before;
 }
 
-/// Earlier editions announce all terms together. One that is not narrower must not keep that start,
-/// because it would take the place of an announcement that is.
+/// Earlier editions announce all terms together. A term that is not narrower must not keep that
+/// start time, because it would displace the announcement of a narrower value.
 void split_announcement(State& state) {
   if (!state.current.held) set_unrestricted(state.next.leaf, state.current.leaf);
   for (const Term term : all_terms)
@@ -260,7 +260,8 @@ void add_allowance_cap(State& state, const Leaf& leaf, UnixMillis notice_end) {
     return cap.most <= added.most && cap.until <= added.until;
   });
   if (third.cap_count == allowance_caps_max) {
-    // Two caps become one that is nowhere lower, so nothing falls sooner than it should.
+    // Merges two caps into one that is never lower than either, so that the allowance does not fall
+    // early.
     const AllowanceCap dropped = third.caps[--third.cap_count];
     AllowanceCap& kept = third.caps[third.cap_count - 1];
     kept = {std::max(kept.most, dropped.most), std::max(kept.until, dropped.until)};

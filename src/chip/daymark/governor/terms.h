@@ -10,7 +10,7 @@ namespace daymark::governor {
 /// was announced, and the allowance that is left stays until the current licence ends.
 void adopt_licence_rules(State& state, const order::Charter& charter);
 
-/// Notes the allowance of a new licence. `notice_end` is N after it was logged.
+/// Records the allowance of a new licence. `notice_end` is one notice period after it was logged.
 void add_allowance_cap(State& state, const order::Leaf& leaf, UnixMillis notice_end);
 
 /// Lowers what is left to the largest allowance that still counts. True if anything changed.

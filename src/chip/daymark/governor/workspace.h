@@ -1,11 +1,11 @@
-// The governor's working memory while it answers: the memory of the answer, which is not written
-// before all else is done.
+// The governor's scratch memory. It borrows the response buffer, which is written only after all
+// other work is done.
 //
 //   | answer's head | proof scratch …            |        answer written from the front
 //   |               …  document | payload / late |        what answers are made of, at the end
 //
-// What is proven lies at the front, what an answer is made of at the end: the answer grows over the
-// first and does not reach the second.
+// The proof's scratch memory is at the front, and the inputs of the response are at the end. The
+// response overwrites the former and never reaches the latter.
 #pragma once
 
 #include <new>
@@ -19,7 +19,7 @@ namespace daymark::governor {
 /// Not thread-safe.
 class Workspace {
  public:
-  /// Bytes at the front that are the answer's from the start.
+  /// The bytes at the front that are always reserved for the response.
   static constexpr std::size_t answer_head = 16;
   static constexpr std::size_t alignment = 16;
 
@@ -32,7 +32,7 @@ class Workspace {
     space_ = response.subspan(skip).first<space_size>();
   }
 
-  /// Memory for the proof of one order. It ends where an answer is written.
+  /// Memory for proving one order. Writing the response overwrites it.
   [[nodiscard]] order::ProofScratch& start_proof() {
     static_assert(sizeof(order::ProofScratch) <= space_size);
     return *new (space_.data()) order::ProofScratch;
@@ -44,7 +44,7 @@ class Workspace {
     return space_.last(2 * document_size_max).first(document_size_max);
   }
 
-  /// Something that an answer is made of, in the place of document and payload.
+  /// Constructs an input of the response in the memory of document() and payload().
   template <class T>
   [[nodiscard]] T& start_late() {
     static_assert(sizeof(T) <= 2 * document_size_max && std::is_trivially_destructible_v<T>);
@@ -55,7 +55,7 @@ class Workspace {
   static constexpr std::size_t space_size =
       (response_size_max - answer_head - alignment) / alignment * alignment;
   static_assert(document_size_max % alignment == 0);
-  // A signed document in an answer, and whatever is shorter.
+  // A response with a signed document, or any shorter one, does not reach its inputs.
   static_assert(answer_head + document_size_max + 16 <= space_size - 2 * document_size_max);
 
   MutableBytes space_;

@@ -10,7 +10,7 @@ namespace daymark::order {
 
 namespace {
 
-/// Behind the version.
+/// The fields after the version.
 constexpr auto appeal_layout = cbor::layout<Appeal>(
     DAYMARK_MEMBER(Appeal, fleet, field::fleet), DAYMARK_MEMBER(Appeal, order, field::appealed),
     as(cbor::Form::unix_seconds, DAYMARK_MEMBER(Appeal, issued, field::issued)),

@@ -1,12 +1,12 @@
-// Appeals (PROTOCOL §2.7): what an owner says in public against one suspension. Reading and proving
-// are core; writing is the host's (content_writer.h).
+// Appeals (PROTOCOL §2.7): an owner's public objection to one suspension. This file parses and
+// proves them, and the host's content_writer.h writes them.
 //
 //   entry   = COSE_Sign1 by the owner, "daymark appeal v1"
 //   payload = [1, fleet, hash of the suspension, issued, text]
 //
-// An appeal is no order: it takes nothing, stands in no stream and changes no stream head. It sets
-// the appealed suspension a term, within which the suspension's quorum confirms it by an order of
-// its own (ScopeContent::appeal), or it ends.
+// An appeal is not an order: it restricts nothing and belongs to no stream. It sets a deadline by
+// which the suspension's quorum must confirm the suspension with another order
+// (ScopeContent::appeal). Otherwise the suspension ends.
 #pragma once
 
 #include <string_view>
@@ -27,20 +27,19 @@ struct Appeal {
   FleetId fleet{};
   Digest order{};  ///< the suspension's hash
   UnixMillis issued;
-  std::string_view text;  ///< in the clear: the owner's choice
+  std::string_view text;  ///< not encrypted; the owner chooses what to publish
 };
 
 /// Strict. Errors: errc::appeal_malformed, errc::cbor_*.
 [[nodiscard]] Result<Appeal> parse_appeal(ByteView payload);
 
-/// The same out of a whole entry, whose signature is not checked. Errors: also errc::cose_*.
+/// Parses a whole entry without checking its signature. Errors: also errc::cose_*.
 [[nodiscard]] Result<Appeal> read_appeal_entry(ByteView envelope);
 
-/// Whether an entry of the log claims to be an appeal: a COSE_Sign1, where every order is a
-/// COSE_Sign.
+/// Whether a log entry claims to be an appeal. Appeals are COSE_Sign1, and orders are COSE_Sign.
 [[nodiscard]] bool is_appeal_entry(ByteView envelope);
 
-/// What a chip is handed.
+/// An appeal as it is sent to a chip.
 struct AppealMessage {
   ByteView envelope;
   std::string_view proof;  ///< tlog-proof text
@@ -62,12 +61,12 @@ class ProvenAppeal {
   UnixMillis logged_at_;
 };
 
-/// The owner's signature alone. Errors: errc::appeal_malformed, errc::appeal_signer where neither
-/// key of the owner signed, errc::order_charter for another fleet.
+/// Checks only the owner's signature. Errors: errc::appeal_malformed, errc::appeal_signer if
+/// neither of the owner's keys signed, errc::order_charter for another fleet.
 [[nodiscard]] Result<Appeal> verify_appeal(ByteView envelope, const Charter& charter);
 
-/// As verify_appeal, and in the log under its witnesses. No mirror is asked for: an appeal only
-/// relieves. Errors: also those of verify_logged.
+/// Like verify_appeal, and also checks the log proof and its witnesses. No mirror is required,
+/// because an appeal can only lift a restriction. Errors: also those of verify_logged.
 [[nodiscard]] Result<ProvenAppeal> prove_appeal(const AppealMessage& message,
                                                 const Charter& charter, ProofScratch& scratch);
 

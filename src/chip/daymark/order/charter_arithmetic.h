@@ -1,6 +1,5 @@
-// What of a charter's fairness is arithmetic (PROTOCOL §1.2): a chip can judge it, too.
-//
-// The whole test, who could stop a chip and after how long, is check.h on the host.
+// The fairness rules for a charter that need only arithmetic, so that a chip can check them too
+// (PROTOCOL §1.2). The host's check.h has the full test of who could stop a chip, and how soon.
 #pragma once
 
 #include "daymark/order/charter.h"
@@ -21,11 +20,12 @@ inline constexpr std::array restricting_kinds{OrderKind::license, OrderKind::pol
 /// Distinct operators of the charter's beacons.
 [[nodiscard]] std::size_t operator_count(const Charter& charter);
 
-/// A second-edition charter that is no trial, and binds at `from`: no silence stops a chip before
-/// the notice (V-R+G, time_age+G and fence_age+G are at least N), one missed round costs no licence
-/// (2R < V+G), one operator of beacons may be silent while f >= 1 lie (3f+1), and the sunset lies
-/// ahead. Others pass. Errors: errc::charter_stop_before_notice, errc::charter_round_missed,
-/// errc::charter_beacons, errc::charter_sunset.
+/// Checks a charter of the second edition or later that takes effect at `from`. No outage may stop
+/// a chip within the notice period (V-R+G, time_age+G and fence_age+G are at least N). One missed
+/// renewal must not cost the licence (2R < V+G). There must be 3f+1 beacon operators with f >= 1,
+/// and the sunset must be in the future. Trials and first-edition charters always pass. Errors:
+/// errc::charter_stop_before_notice, errc::charter_round_missed, errc::charter_beacons,
+/// errc::charter_sunset.
 [[nodiscard]] Result<void> check_arithmetic(const Charter& charter, UnixMillis from);
 
 }  // namespace daymark::order

@@ -9,8 +9,8 @@
 
 namespace daymark::order {
 
-/// Which rules a fleet lives under. A charter that names none is of the first edition; what the
-/// later ones add is marked where it stands.
+/// The version of the rules that apply to a fleet. A charter that names none has the first edition.
+/// Additions of later editions are marked at their declarations.
 enum class Edition : std::uint8_t { first = 1, second = 2, third = 3 };
 
 inline constexpr Edition newest_edition = Edition::third;
@@ -24,7 +24,7 @@ inline constexpr Edition newest_edition = Edition::third;
 /// A structure that is longer in later editions.
 struct Versions {
   std::size_t items = 0;           ///< of version 1, the version included
-  std::size_t added = 0;           ///< behind them in version 2
+  std::size_t added = 0;           ///< appended in version 2
   Errc otherwise{};                ///< for any other version
   std::size_t added_in_third = 0;  ///< 0 if the structure has no version 3
 };

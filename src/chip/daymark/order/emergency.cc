@@ -9,7 +9,7 @@ namespace daymark::order {
 
 namespace {
 
-/// A year: more than any charter's hours are worth in one piece.
+/// A year, which is more than any charter allows in one grant.
 constexpr std::uint64_t emergency_minutes_max = std::uint64_t{365} * 24 * 60;
 
 /// A hundred years.

@@ -1,13 +1,13 @@
-// Emergency grants (PROTOCOL §3.4): bounded running time that the owner gives a chip on the spot,
-// where no licence comes. make_emergency (content_writer.h) writes them.
+// Emergency grants (PROTOCOL §3.4): limited running time that the owner gives a chip locally when
+// no licence arrives. make_emergency (content_writer.h) writes them.
 //
 //   grant   = COSE_Sign1 by the owner, "daymark emergency v1"
 //   payload = [1, fleet, chip, issued, minutes, text]
 //   Under a second-edition charter the version is 2 and the minutes granted before follow: no clock
 //   decides which grant is new.
 //
-// A grant is no order: it takes nothing, needs no log, and reaches one chip. The chip reports it in
-// its attestations from then on.
+// A grant is not an order: it restricts nothing, needs no log and applies to one chip. The chip
+// reports it in all later attestations.
 #pragma once
 
 #include <string_view>
@@ -24,7 +24,7 @@ inline constexpr std::size_t emergency_text_max = 200;
 struct EmergencyGrant {
   FleetId fleet{};
   ChipId chip;
-  UnixMillis issued;  ///< first edition: rises from grant to grant, so that none counts twice
+  UnixMillis issued;  ///< first edition: must increase, which prevents replays
   Millis span;        ///< powered time, in whole minutes
   std::string_view text;
   Edition edition = Edition::first;

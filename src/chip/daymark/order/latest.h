@@ -1,7 +1,8 @@
-// The latest order of each kind, for the fleet and for a chip apart (PROTOCOL §2.2, §2.3).
+// The latest order of each kind, separately for the fleet and for a chip (PROTOCOL §2.2, §2.3).
 //
-// Orders have no sequence: of each place the latest issued counts. Second-edition requests, leaves
-// and attestations state the issue times, so that whoever withholds an order loses the renewal.
+// Orders have no sequence numbers. In each slot, the latest issued order wins. Second-edition
+// requests, leaves and attestations state the issue times, so that a host that withholds an order
+// from a chip cannot renew its licence.
 #pragma once
 
 #include <array>
@@ -14,8 +15,8 @@
 
 namespace daymark::order {
 
-/// Where an order stands among its like. Other kinds have no place: each charter, chip or licence
-/// has its own.
+/// The slots in which a later order replaces an earlier one. The other kinds need none, because
+/// each such order concerns its own charter, chip or licence.
 enum class OrderPlace : std::uint8_t {
   policy = 0,
   firmware = 1,
@@ -30,10 +31,10 @@ inline constexpr std::size_t order_place_count = 7;
 
 [[nodiscard]] std::optional<OrderPlace> place_of(const Order& order);
 
-/// Issue times by OrderPlace; 0 where there is no order.
+/// Issue times by OrderPlace, or 0 if there is no order.
 using IssueTimes = std::array<UnixMillis, order_place_count>;
 
-/// Whether `mine` is nowhere behind `wanted`.
+/// Whether each time in `mine` is at least that in `wanted`.
 [[nodiscard]] bool reaches(const IssueTimes& mine, const IssueTimes& wanted);
 
 /// [seconds…], one for each place. Errors: errc::cbor_*.

@@ -10,18 +10,19 @@ namespace daymark::order {
 
 namespace {
 
-/// An order is logged within this of its issue or never: nobody keeps signed stops in a drawer.
+/// An order must be logged within this time of its issue, so that nobody can stockpile signed
+/// restrictions.
 constexpr Millis life_longest(Edition edition) {
   return edition == Edition::first ? days(365) : days(14);
 }
 
-/// No order announces itself further ahead: what waits must not keep later ones off for long.
+/// How long after its issue an order may start. A pending order must not block later ones for long.
 Millis ahead_longest(const Charter& charter) {
   return charter.edition == Edition::first ? days(365) : charter.bounds.notice + days(30);
 }
 
-/// How far a signer's clock may be ahead of the log's: of its kind the latest issued counts, so one
-/// from the future would keep all others off.
+/// How far a signer's clock may be ahead of the log's. The latest issued order of a kind wins, so a
+/// postdated one would block all others.
 constexpr Millis issue_ahead = days(1);
 constexpr Millis policy_longest = days(365);
 
@@ -29,7 +30,8 @@ constexpr bool always_fleet(OrderKind kind) {
   return kind == OrderKind::policy || kind == OrderKind::firmware || kind == OrderKind::amend;
 }
 
-/// PROTOCOL §2: a release names its chips. One that freed a whole fleet could not be undone.
+/// PROTOCOL §2: a release must name its chips, because the release of a whole fleet could not be
+/// undone.
 constexpr bool never_fleet(OrderKind kind) {
   return kind == OrderKind::enrol || kind == OrderKind::transfer || kind == OrderKind::license ||
          kind == OrderKind::release;
@@ -63,8 +65,8 @@ Result<void> check_quorum(const OrderCase& what, tlog::MemberSet signers, Policy
   return is_restriction(kind) ? internal::check_parties(quorum, signers) : ok();
 }
 
-/// PROTOCOL §2.6: expiry bounds entry into the log, and what may bind before it was logged is never
-/// late.
+/// PROTOCOL §2.6: an order must be logged before it expires, unless its kind can take effect
+/// without the log.
 Result<void> check_issue(const OrderCase& what) {
   const Order& o = what.order->order;
   if (o.issued > what.logged.latest + issue_ahead) return fail(errc::order_bounds, field::issued);
@@ -79,7 +81,7 @@ Result<void> check_issue(const OrderCase& what) {
   return late ? fail(errc::order_expired, field::expires) : ok();
 }
 
-/// principle 6: a restriction has an end, and one that is not over before it starts.
+/// Principle 6: a restriction must have an end, which must be after its start.
 Result<void> check_end(const OrderCase& what) {
   const Order& o = what.order->order;
   const Bounds& bounds = what.charter->bounds;
@@ -136,7 +138,7 @@ bool owner_signed(const Charter& charter, tlog::MemberSet signers) {
 }  // namespace internal
 
 UnixMillis binding_time(const Order& order, const Bounds& bounds, UnixMillis logged_at) {
-  // The suspension that a confirmation confirms had its notice.
+  // A confirmation needs no notice period, because its suspension has had one.
   if (is_relief(order.kind) || order.is_confirmation()) return logged_at;
   const bool waits = is_restriction(order.kind);
   const UnixMillis earliest = waits ? std::max(logged_at, order.issued) + bounds.notice : logged_at;

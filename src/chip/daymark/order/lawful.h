@@ -1,8 +1,8 @@
-// The one judge of orders (PROTOCOL §2.2).
+// The one function that decides whether an order is valid (PROTOCOL §2.2).
 //
-// An order is lawful or void by itself: by its signatures, bounds and content, under its charter,
-// at the time when it was logged. No clock and no chip's state is asked. Chip, authority, monitor,
-// signers and readers of bundles call the same function, so that none takes what another refuses.
+// Validity depends only on the order's signatures, bounds and content, its charter and its log
+// time. It does not depend on a clock or on a chip's state. The chip, the authority, monitors,
+// signers and bundle verifiers all call this function, so that they always agree.
 #pragma once
 
 #include <algorithm>
@@ -13,54 +13,55 @@
 
 namespace daymark::order {
 
-/// Working memory of judging and proving, given by the caller so that the chip's stack stays small.
-/// What was proven views `order` alone: the rest may be used again.
+/// Scratch memory for verifying an order and its proof. The caller provides it to keep the chip's
+/// stack small. The result points only into `order`, so the other fields may be reused.
 // NOLINTNEXTLINE(cppcoreguidelines-pro-type-member-init): arenas begin without content
 struct ProofScratch {
   SignedOrder order;
   PolicySpace policy;  ///< the quorum of the kind, the witnesses, the mirrors
-  /// The proof; then the content, or the charter that it brings.
+  /// Holds the proof first, and then the content or the charter in it.
   Arena<std::max(
       {sizeof(Charter), sizeof(tlog::OpenedProof), sizeof(ScopeContent), sizeof(ProgramList)})>
       rest;
 };
 
-/// When an order entered the log. A proof tells the moment; who only reads heads knows a span, and
-/// then a rule about time counts as broken only where it is for every moment of it.
+/// When an order entered the log. A proof gives the exact time, but a reader of checkpoints knows
+/// only an interval. A rule about time then fails only if it fails for the whole interval.
 struct LoggedSpan {
   UnixMillis earliest;
   UnixMillis latest;
 };
 
-/// What an order commits to and seals.
+/// The salt and content that an order commits to and encrypts.
 struct Disclosed {
   Digest salt{};
   ByteView content;
 };
 
-/// What an unprovisioned chip holds instead of a charter.
+/// What an unprovisioned chip trusts instead of a charter.
 struct EnrolTrust {
   crypto::PublicKey maker;  ///< burnt in at manufacture
   crypto::PublicKey chip;
   Digest nonce{};  ///< drawn by this chip for this enrolment
 };
 
-/// One order and what it is judged on.
+/// An order and the context in which it is checked.
 struct OrderCase {
   const SignedOrder* order = nullptr;  ///< not null
   const Charter* charter = nullptr;    ///< not null: the one that it names
   LoggedSpan logged;
-  const Disclosed* disclosed =
-      nullptr;  ///< null where it is sealed to others: no rule of it is asked
-  /// What the enrolling chip trusts; null: the charter's maker and the chip that the order names.
+  /// If this is null, the content is encrypted for others, and the content rules are skipped.
+  const Disclosed* disclosed = nullptr;
+  /// What the enrolling chip trusts. If it is null, the charter's maker and the chip that the order
+  /// names are used.
   const EnrolTrust* enrolling = nullptr;
-  /// Signatures are still gathered: each must be good, and none is missed.
+  /// Signatures are still being collected. Each must be valid, but the quorum is not required.
   bool unfinished = false;
 };
 
 struct Lawful {
   tlog::MemberSet signers = 0;  ///< bit i: party i of the charter
-  UnixMillis binds_at;          ///< where it was logged at the latest moment of the span
+  UnixMillis binds_at;          ///< assuming it was logged at the end of the interval
 };
 
 /// Errors: errc::order_*, errc::cose_*, errc::policy_*, errc::charter_*: the first rule that
@@ -68,9 +69,9 @@ struct Lawful {
 [[nodiscard]] Result<Lawful> check_lawful(const OrderCase& what, PolicySpace& policy,
                                           decltype(ProofScratch::rest)& rest);
 
-/// When an order binds that was logged at this time (PROTOCOL §2.6): a restriction after the
-/// notice, counted from the later of issue and log, so that a slow clock of a witness takes nothing
-/// away.
+/// When an order that was logged at this time takes effect (PROTOCOL §2.6). A restriction waits for
+/// the notice period. That starts at the later of the issue and log times, so that a witness's slow
+/// clock cannot shorten it.
 [[nodiscard]] UnixMillis binding_time(const Order& order, const Bounds& bounds,
                                       UnixMillis logged_at);
 

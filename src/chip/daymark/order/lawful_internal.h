@@ -1,11 +1,11 @@
-// The rules for contents, which check_lawful puts last.
+// The rules for an order's content, which check_lawful applies last.
 #pragma once
 
 #include "daymark/order/lawful.h"
 
 namespace daymark::order::internal {
 
-/// What the rules for contents may look at. `what.disclosed` is not null.
+/// The input of the content rules. `what.disclosed` is not null.
 struct ContentCase {
   const OrderCase& what;
   const Lawful& lawful;
@@ -33,14 +33,14 @@ struct ContentCase {
 [[nodiscard]] Result<tlog::MemberSet> signers_of(const cbor::Sign& envelope,
                                                  std::string_view purpose, const Charter& charter);
 
-/// PROTOCOL §1.2, whatever the charter says: a quorum that one party fills alone binds nobody,
-/// however many sign beside it.
-/// Errors: errc::order_one_party.
+/// PROTOCOL §1.2: whatever the charter says, an order is refused if one of its signers meets the
+/// quorum alone, however many others have signed. Errors: errc::order_one_party.
 [[nodiscard]] Result<void> check_parties(const tlog::Policy& quorum, tlog::MemberSet signers);
 
 [[nodiscard]] bool owner_signed(const Charter& charter, tlog::MemberSet signers);
 
-/// Opens a COSE_Sign1 inside a content by `key`; any failure is `otherwise` in `field`.
+/// A COSE_Sign1 inside an order's content. Any failure to verify it is reported as `otherwise` in
+/// `field`.
 struct Statement {
   ByteView message;
   std::string_view purpose;
@@ -51,7 +51,7 @@ struct Statement {
 [[nodiscard]] Result<ByteView> open_statement(const Statement& statement,
                                               const crypto::PublicKey& key);
 
-/// The same by the key or the spare of a party.
+/// Accepts the party's key or its spare key.
 [[nodiscard]] Result<ByteView> open_statement(const Statement& statement, const Party& party);
 
 /// The payload [chip key, charter hash, nonce] of a consent.

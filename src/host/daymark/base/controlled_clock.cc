@@ -1,4 +1,4 @@
-// ControlledClock stands apart from time.cc, which is also compiled where there are no files.
+// ControlledClock is separate from time.cc, which is also compiled for targets without files.
 #include <array>
 #include <atomic>
 #include <charconv>

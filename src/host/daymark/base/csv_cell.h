@@ -1,4 +1,4 @@
-// People's text as a cell of a table for spreadsheets.
+// Escapes untrusted text for a cell of a CSV file.
 #pragma once
 
 #include <string>
@@ -6,8 +6,8 @@
 
 namespace daymark {
 
-/// Quoted where RFC 4180 or a reader by semicolons needs it. Text that a spreadsheet would take for
-/// a formula, which it computes also within quotes, begins with an apostrophe.
+/// Quotes the text if RFC 4180 requires it or if it contains a semicolon. Text that looks like a
+/// formula gets a leading apostrophe, because spreadsheets evaluate formulas even within quotes.
 [[nodiscard]] std::string csv_cell(std::string_view text);
 
 }  // namespace daymark

@@ -7,7 +7,7 @@
 namespace daymark {
 
 void Exposition::begin(std::string_view type, std::string_view help) {
-  // OpenMetrics names a counter without the ending of its samples, the older text with it.
+  // OpenMetrics names a counter family without "_total", and the older text format with it.
   std::string_view family = family_;
   if (form_ == ExpositionForm::open_metrics && type == "counter") {
     family.remove_suffix(std::string_view("_total").size());

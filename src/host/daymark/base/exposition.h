@@ -1,4 +1,4 @@
-// Figures as Prometheus reads them.
+// Writes metrics in Prometheus's exposition formats.
 //
 //   Exposition out(ExpositionForm::open_metrics);
 //   out.gauge("log_entries", "Entries of the log.", 12);
@@ -12,21 +12,21 @@
 
 namespace daymark {
 
-/// The form of an answer over HTTP (OpenMetrics 1.0), or of a file for node_exporter.
+/// The format of an HTTP response (OpenMetrics 1.0), or of a file for node_exporter.
 enum class ExpositionForm : unsigned char { open_metrics, text };
 
-/// Writes one family after another: their samples must not mix. Names of our own begin with
-/// "daymark_".
+/// Writes one metric family after another, because their samples must not be interleaved. Daymark's
+/// own names get the prefix "daymark_".
 class Exposition {
  public:
-  /// `labels` stand before those of each sample: `chip="5c1f…"`.
+  /// `labels`, such as `chip="5c1f…"`, precede each sample's own labels.
   explicit Exposition(ExpositionForm form, std::string labels = {})
       : form_(form), labels_(std::move(labels)) {}
 
   /// Begins a family; a counter's samples end in _total.
   void gauge(std::string_view name, std::string_view help);
   void counter(std::string_view name, std::string_view help);
-  /// A gauge by the name of another product, for dashboards that were made for it.
+  /// A gauge with another product's metric name, for dashboards that were made for that product.
   void foreign_gauge(std::string_view name, std::string_view help);
   void sample(double value, std::string_view labels = {});
 

@@ -15,8 +15,8 @@ namespace daymark {
 
 enum class FileKind { file, folder };
 
-/// Each does what the call in its comment does: -1 and errno where it fails, a short count where
-/// that call may give one.
+/// Each function behaves like the system call in its comment. It returns -1 and sets errno on
+/// failure, and may return a short count if that call can.
 class FileCalls {
  public:
   virtual ~FileCalls() = default;
@@ -41,11 +41,11 @@ class FileCalls {
   [[nodiscard]] virtual int remove_folder(const std::string& path) = 0;  ///< rmdir(2)
   /// stat(2).
   [[nodiscard]] virtual int kind_of(const std::string& path, FileKind& kind) = 0;
-  /// opendir(3) to closedir(3): appends the names in a folder, without order.
+  /// opendir(3) to closedir(3): appends the names in a directory, in any order.
   [[nodiscard]] virtual int list(const std::string& path, std::vector<std::string>& names) = 0;
 };
 
-/// The operating system's. Safe from several threads.
+/// The real system calls. Thread-safe.
 class PosixCalls final : public FileCalls {
  public:
   [[nodiscard]] int open(const std::string& path, int flags) override;

@@ -23,7 +23,7 @@ void Files::break_at(FaultPlan plan) {
   struck_ = was_short_ = false;
 }
 
-/// Counts the call; true where it fails, with errno set.
+/// Counts the call. If it is to fail, this sets errno and returns true.
 bool Files::fails(Effect effect) {
   ++calls_;
   const bool strikes = plan_ && (calls_ == plan_->at || (calls_ > plan_->at && plan_->lasts));
@@ -114,7 +114,7 @@ void Files::settle(Node& node) {
   node.changes.clear();
 }
 
-/// A failed sync: the system takes the pages for clean and never writes them (Linux).
+/// After a failed sync, Linux marks the pages clean and never writes them.
 void Files::lose(Node& node) {
   if (node.live.size() > node.durable.size()) {
     node.lost.push_back({node.durable.size(), node.live.size()});

@@ -12,8 +12,8 @@
 
 namespace daymark::simulated {
 
-/// What a crash does to what was not synced. `torn`: of each file a part, with or without zeros in
-/// place of the rest; of each folder some changes and not others.
+/// What a crash does to unsynced data. `torn` keeps part of each file, with or without zeros for
+/// the rest, and some of each directory's changes.
 enum class Unsynced { dropped, kept, torn };
 
 enum class Fault {
@@ -25,7 +25,7 @@ enum class Fault {
   power_cut,    ///< nothing works any more; also a process that was killed
 };
 
-/// Strikes at call number `at`, counted from 1.
+/// Injects a fault at call number `at`, counted from 1.
 struct FaultPlan {
   std::size_t at = 0;
   Fault fault = Fault::io_error;
@@ -37,7 +37,7 @@ class Files final : public FileCalls {
  public:
   Files() : nodes_(1) { nodes_[0].kind = FileKind::folder; }
 
-  /// Counts calls anew and lets `plan` strike.
+  /// Restarts the call count and arms `plan`.
   void break_at(FaultPlan plan);
 
   void repair() {
@@ -50,7 +50,7 @@ class Files final : public FileCalls {
   /// Whether the planned call was reached.
   [[nodiscard]] bool struck() const { return struck_; }
 
-  /// The power goes and comes back. `seed` chooses what a torn crash keeps.
+  /// Simulates a power loss and a restart. `seed` chooses what a torn crash keeps.
   void crash(Unsynced unsynced, unsigned seed);
 
   int open(const std::string& path, int flags) override;
@@ -74,7 +74,7 @@ class Files final : public FileCalls {
  private:
   using NodeId = std::size_t;
 
-  /// One change of a folder, whole or not at all.
+  /// One atomic change to a directory.
   struct Change {
     std::string gone;  ///< may be empty
     std::string name;  ///< may be empty

@@ -1,4 +1,4 @@
-// Copies a folder while its files come and go.
+// Copies a directory while files in it are being created and removed.
 #pragma once
 
 #include <string>
@@ -10,8 +10,8 @@ namespace daymark {
 /// What to do with files that the copy has already.
 enum class OnCopied : unsigned char { replace, keep };
 
-/// Files that are replaced meanwhile are there in one of their forms; those that disappear are left
-/// out. A folder that is missing has nothing to copy. Errors: errc::file_not_written.
+/// A file that is replaced during the copy is copied in one of its versions, and one that
+/// disappears is skipped. A missing directory is treated as empty. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> copy_folder(const std::string& from, const std::string& to,
                                         OnCopied existing = OnCopied::replace);
 

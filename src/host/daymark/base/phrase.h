@@ -2,8 +2,8 @@
 //
 //   DAYMARK_PHRASE(gpu_count, "{} GPUs", "{} 张加速卡", "{} 張加速卡")
 //
-// A private header beside the table turns every row into a constant; report/phrases_internal.h is
-// an example. Code then calls phrase::gpu_count.format(language, 8).
+// A library turns every row into a constant by including the table with DAYMARK_PHRASE defined as
+// DAYMARK_PHRASE_CONSTANT. Code then calls phrase::gpu_count.format(language, 8).
 #pragma once
 
 #include <array>

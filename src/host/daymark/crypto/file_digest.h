@@ -9,8 +9,8 @@
 
 namespace daymark::crypto {
 
-/// SHA-256 of everything behind an open file, which is read piece by piece; its position stays.
-/// `path` names it in errors. Errors: errc::file_not_read, also where `stop` is set meanwhile.
+/// The SHA-256 of an open file, which is read in chunks without changing its offset. `path` is used
+/// in errors. Errors: errc::file_not_read, also if `stop` is set meanwhile.
 [[nodiscard]] Outcome<Digest> sha256_of_file(int file, const std::string& path,
                                              const std::atomic<bool>* stop = nullptr);
 

@@ -1,6 +1,5 @@
-// SHA-256 on the host, by OpenSSL: it uses the processor's own instructions where there are any,
-// libsodium doesn't.
-#define OPENSSL_SUPPRESS_DEPRECATED  // EVP takes longer to begin than a tree's node takes to hash
+// SHA-256 on the host. OpenSSL uses the CPU's SHA instructions, and libsodium does not.
+#define OPENSSL_SUPPRESS_DEPRECATED  // EVP's setup takes longer than hashing a tree node
 #include <array>
 #include <cerrno>
 #include <system_error>

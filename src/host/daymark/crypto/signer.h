@@ -1,4 +1,4 @@
-// Whoever can sign for a party: a key file or a token that keeps its key (token/token.h).
+// The interface for signing as a party, with a key file or a hardware token (token/token.h).
 #pragma once
 
 #include "daymark/base/failure.h"
@@ -6,7 +6,7 @@
 
 namespace daymark::crypto {
 
-/// A key that signs and is not handed out. Not safe from several threads.
+/// Signs without exposing its key. Not thread-safe.
 class Signer {
  public:
   virtual ~Signer() = default;
@@ -17,9 +17,9 @@ class Signer {
 
   [[nodiscard]] virtual PublicKey public_key() const = 0;
 
-  /// Ed25519 over `message`. What does not verify under public_key() is never handed out: a token
-  /// that errs or lies is noticed where its signature is made. Errors: errc::signer_wrong, those of
-  /// the key's keeper.
+  /// Signs `message` with Ed25519. The signature is verified under public_key() before it is
+  /// returned, so a faulty or malicious token is detected at once. Errors: errc::signer_wrong, and
+  /// those of the implementation.
   [[nodiscard]] Outcome<Signature> sign(ByteView message);
 
  protected:
@@ -29,7 +29,7 @@ class Signer {
   [[nodiscard]] virtual Outcome<Signature> make_signature(ByteView message) = 0;
 };
 
-/// Signs by a key in memory, which is erased at the end.
+/// Signs with a key in memory, which the destructor erases.
 class SecretSigner final : public Signer {
  public:
   explicit SecretSigner(const SecretKey& key) : key_(key) {}

@@ -25,7 +25,7 @@ WorkState work_state(const Entitlement& one) {
   std::unreachable();
 }
 
-/// A GPU that can't work has no limits to speak of, and a release says all that there is to say.
+/// Limits have no value while a GPU cannot work, or after it has been released.
 std::optional<std::uint64_t> value_of(Aspect aspect, const Entitlement& one) {
   if (aspect == Aspect::work) return static_cast<std::uint64_t>(work_state(one));
   if (!one.may_work() || one.state == State::released) return std::nullopt;

@@ -8,7 +8,7 @@
 namespace daymark::entitlement {
 namespace {
 
-/// Whether the value `a` is nowhere narrower than `b`.
+/// Whether the value `a` permits everything that `b` does.
 bool covers(Term term, std::uint64_t a, std::uint64_t b) {
   switch (term) {
     case Term::cluster:
@@ -298,7 +298,7 @@ class ModelGpu {
     policy_issued_ = event.issued;
     next_policy_ = {policy, start_of(event), policy.until};
     if (!policy_) return;
-    // §2.4: what only adds binds at once.
+    // §2.4: additions take effect at once.
     policy_->what.programs.insert(policy.programs.begin(), policy.programs.end());
     policy_->what.level = std::min(policy_->what.level, policy.level);
   }

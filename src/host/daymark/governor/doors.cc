@@ -22,13 +22,13 @@ constexpr std::array<std::string_view, part_count> part_names{
     "order chain", "policy",         "firmware", "grace",         "emergency",      "ledger",
     "refusals",    "clock",          "session",  "permit"};
 
-/// What time brings about, and so whatever teaches the chip the time: starts, ends, terms that
-/// waited, a charter, the sunset.
+/// The parts that can change whenever the chip learns the time, because orders, pending terms and
+/// charters start and end.
 constexpr PartSet due =
     set_of({Part::life, Part::charter, Part::fleet_position, Part::licence, Part::request,
             Part::places, Part::suspension, Part::taken, Part::policy, Part::firmware, Part::grace,
             Part::clock, Part::permit, Part::denial});
-/// Of every order: its record, and what its time in the log brings about.
+/// Every order is recorded, and its log time can make timed changes due.
 constexpr PartSet any_order = due | set_of({Part::own_position, Part::checkpoint});
 
 constexpr std::string_view anybody = "any caller";
@@ -124,8 +124,8 @@ constexpr std::array<Door, order::order_kind_count> order_table{{
      "It names this chip.", any_order},
 }};
 
-/// Each number once and in sequence, so that no message type is without its entry. The two numbers
-/// after op_max are the image's.
+/// Checks that each number appears once and in sequence, so that every message type has an entry.
+/// The two numbers after op_max belong to the image messages.
 template <std::size_t N>
 consteval bool complete(const std::array<Door, N>& table) {
   for (std::size_t i = 0; i < N; ++i)
@@ -137,7 +137,7 @@ static_assert(complete(message_table));
 static_assert(complete(order_table));
 static_assert(static_cast<std::uint8_t>(Op::edition) == message_table.back().number);
 static_assert(static_cast<std::size_t>(Part::permit) + 1 == part_count);
-// The table's names, where the numbers could be mistaken.
+// Checks the names of the entries whose numbers are easy to confuse.
 static_assert(message_table[static_cast<std::size_t>(Op::apply) - 1].name == "apply");
 static_assert(message_table[static_cast<std::size_t>(Op::range_receipt) - 1].name ==
               "range_receipt");
@@ -225,7 +225,7 @@ unprovisioned, enrolled or released. The two positions are those in the order st
 
 )";
 
-/// Of a chip that runs as firmware; they change no part of the governor's state.
+/// A message that only firmware accepts. It changes no part of the governor's state.
 struct ImageDoorRow {
   std::string_view name;
   std::string_view needs;

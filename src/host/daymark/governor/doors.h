@@ -1,6 +1,6 @@
-// Every door of the chip, in one table: what each message may change, and so what it never can.
-// docs/spec/governor-messages.md is printed from here, and the exploration of the core
-// (tests/explore) holds each step against it.
+// A table of every message that a chip accepts (a Door), with the parts of the state that it may
+// change. docs/spec/governor-messages.md is generated from it, and the model checker in
+// tests/explore compares each step with it.
 #pragma once
 
 #include <cstdint>
@@ -13,17 +13,17 @@
 
 namespace daymark::governor {
 
-/// What there is of a chip that could change. The key, the maker's key, the digest of the running
-/// image, the level and the peak are not here: no message changes them.
+/// The parts of a chip's state that can change. No message changes its key, the maker's key, the
+/// digest of the running image, the level or the peak performance.
 enum class Part : std::uint8_t {
   nonce,         ///< for an enrolment
   life,          ///< unprovisioned, enrolled, released
-  charter,       ///< the one that holds, and the one that waits or was left
+  charter,       ///< the current one, and the pending or previous one
   own_position,  ///< record of the chip's own orders
   fleet_position,
   checkpoint,  ///< newest that proved an order
-  licence,     ///< its time, its terms, and terms that wait
-  used,        ///< charged to it
+  licence,     ///< its validity, its terms and pending terms
+  used,        ///< the allowance that has been used
   denial,
   request,     ///< outstanding renewal request
   places,      ///< the latest order of each kind
@@ -31,11 +31,11 @@ enum class Part : std::uint8_t {
   taken,       ///< chain of all orders that changed something
   policy,      ///< in force and waiting
   firmware,    ///< approved and waiting
-  grace,       ///< left, and since when lapsed
+  grace,       ///< what is left, and when the chip lapsed
   emergency,
   ledger,
   refusals,
-  clock,    ///< from here on: lost with power
+  clock,    ///< This and the following are lost with power.
   session,  ///< with a beacon
   permit,   ///< the running one
 };
@@ -44,12 +44,12 @@ inline constexpr std::size_t part_count = 22;
 /// Bit i: Part i.
 using PartSet = std::uint32_t;
 
-/// One message type, or one kind of order inside `apply` and its kin.
+/// One message type, or one kind of order inside `apply`.
 struct Door {
   std::uint8_t number = 0;  ///< Op or OrderKind
   std::string_view name;
-  std::string_view who;    ///< whose word it takes; whoever holds the channel may send anything
-  std::string_view needs;  ///< else it is refused and nothing changes but the record of refusals
+  std::string_view who;    ///< who authorises it; any caller can send it
+  std::string_view needs;  ///< otherwise it is refused, which changes only `refusals`
   PartSet changes = 0;
 };
 

@@ -10,8 +10,8 @@
 
 namespace daymark::governor::testing {
 
-/// Steps are the words that are programmed and the quarters of an erase. Programming can't set
-/// bits, so content that wasn't erased shows.
+/// Each programmed word and each quarter of an erase is one step. Programming cannot set bits, so a
+/// missing erase corrupts the content.
 class SimulatedFlash final : public Flash {
  public:
   static constexpr std::size_t sector_size = std::size_t{64} << 10U;
@@ -34,7 +34,7 @@ class SimulatedFlash final : public Flash {
   [[nodiscard]] Result<void> program(unsigned index, std::size_t offset, ByteView bytes) override {
     for (std::size_t i = 0; i < bytes.size(); ++i) {
       if (i % 4 == 0 && !step()) {
-        // The word under way is half there.
+        // The current word is only half programmed.
         sectors.at(index).at(offset + i) &= static_cast<Byte>(bytes[i] | 0x0FU);
         return fail(errc::gov_storage);
       }

@@ -1,4 +1,4 @@
-// What only a host asks of a core in its own process: no chip carries it.
+// Governor functions that only an in-process governor needs. The firmware does not include them.
 #include "daymark/governor/errors.h"
 #include "daymark/governor/governor.h"
 

@@ -1,4 +1,4 @@
-// A chip's images from the host's side: putting an approved one in, and asking which one runs.
+// Installs an approved firmware image on a chip, and queries which image is running.
 #pragma once
 
 #include <functional>
@@ -25,18 +25,18 @@ struct ImageStatement {
   std::vector<Byte> statement;
 };
 
-/// Puts `image` into the slot that does not run; it starts when the chip starts next, if it is the
-/// approved one. `progress` is told the bytes written so far. Errors: errc::gov_no_image and what
-/// the chip answers, those of the transport.
+/// Writes `image` to the inactive slot. If it is the approved image, it runs after the chip's next
+/// start. `progress` receives the number of bytes written so far. Errors: errc::gov_no_image, and
+/// those of the chip and the transport.
 [[nodiscard]] Outcome<void> install_image(const Transport& transport, ByteView image,
                                           const std::function<void(std::size_t)>& progress = {});
 
 /// Asks the chip to state its image for `nonce` (8 to 64 bytes).
 [[nodiscard]] Outcome<ImageStatement> ask_for_image(const Transport& transport, ByteView nonce);
 
-/// Checks that one identity certified the image's key and that key answered `nonce`. Who the
-/// identity is, a maker's certificate says. Errors: errc::gov_image_claim, errc::gov_nonce, those
-/// of COSE.
+/// Checks that the identity key certified the image's key, and that the image's key signed `nonce`.
+/// Only a maker's certificate shows whose identity key it is. Errors: errc::gov_image_claim,
+/// errc::gov_nonce, and those of COSE.
 [[nodiscard]] Result<ImageClaim> check_image_statement(const ImageStatement& documents,
                                                        ByteView nonce);
 

@@ -1,4 +1,4 @@
-// Which of the kernel's stamps is of which sent datagram.
+// Matches the kernel's transmit timestamps to the datagrams that were sent.
 #pragma once
 
 #include <cstddef>
@@ -10,29 +10,28 @@
 
 namespace daymark::net {
 
-/// The kernel numbers the datagrams of a socket as they are sent, from 0 and modulo 2^32
-/// (SOF_TIMESTAMPING_OPT_ID), and its stamps come back in any order, late, or not at all. One page
-/// of the book is one run of datagrams with consecutive numbers; what belongs to another page is
-/// not taken.
+/// The kernel numbers a socket's datagrams as they are sent, from 0 and modulo 2^32
+/// (SOF_TIMESTAMPING_OPT_ID). Their timestamps can arrive in any order, late or never. This class
+/// tracks one page, which is a run of consecutively numbered datagrams, and ignores all others.
 class StampBook {
  public:
-  /// A new page: `count` datagrams were sent, the first of which has the number that `next` said.
+  /// Starts a new page of `count` sent datagrams. The first has the number that next() returned.
   void open(std::size_t count);
 
-  /// The stamp of the datagram `number`. False where it is of no datagram of this page, or came
-  /// twice: the first one counts.
+  /// Records the timestamp of datagram `number`. Returns false, and changes nothing, if that
+  /// datagram is not on this page or already has one.
   bool take(std::uint32_t number, const Stamp& stamp);
 
-  /// The stamp of the datagram at this place of the page.
+  /// The timestamp of the datagram at this index in the page.
   [[nodiscard]] const std::optional<Stamp>& at(std::size_t index) const { return stamps_[index]; }
 
-  /// How many stamps of this page have not come.
+  /// How many timestamps of this page have not arrived.
   [[nodiscard]] std::size_t missing() const { return missing_; }
 
   /// The number that the next datagram will get.
   [[nodiscard]] std::uint32_t next() const { return next_; }
 
-  /// The kernel begins to count anew; the page is closed.
+  /// Closes the page, because the kernel has restarted its numbering.
   void restart(std::uint32_t next = 0);
 
  private:

@@ -52,7 +52,7 @@ std::optional<Digest> key_pin(const X509* certificate) {
   return crypto::sha256(ByteView(encoded, static_cast<std::size_t>(size)));
 }
 
-/// TLS 1.3 has forward secrecy and authenticated ciphers alone, and no renegotiation.
+/// TLS 1.3 always has forward secrecy and authenticated ciphers, and has no renegotiation.
 void demand_tls13(ssl::context& context) {
   ::SSL_CTX_set_min_proto_version(context.native_handle(), TLS1_3_VERSION);
   // Nothing is resumed, because frequent clients keep their connection.
@@ -81,8 +81,8 @@ boost::asio::const_buffer buffer_of(ByteView bytes) {
   return boost::asio::buffer(bytes.data(), bytes.size());
 }
 
-/// With a pin alone nobody need have certified the key. All else that is wrong with a certificate,
-/// its time above all, stays wrong.
+/// With only a pin, the certificate needs no trusted issuer. All other errors, such as expiry,
+/// still fail the handshake.
 int accept_uncertified(int good, X509_STORE_CTX* state) {
   if (good == 1) return 1;
   switch (::X509_STORE_CTX_get_error(state)) {

@@ -14,8 +14,8 @@ struct MadeCertificate {
   std::string key;
 };
 
-/// Self-signed, ECDSA on P-256, for ten years from `now`, for one IP address or host name. Errors:
-/// errc::net_tls_identity where OpenSSL makes none.
+/// Creates a self-signed ECDSA P-256 certificate for one IP address or host name, valid for ten
+/// years from `now`. Errors: errc::net_tls_identity if OpenSSL fails.
 [[nodiscard]] Outcome<MadeCertificate> make_certificate(const std::string& host, UnixMillis now);
 
 }  // namespace daymark::net

@@ -8,8 +8,8 @@
 
 namespace daymark::net::internal {
 
-/// A server's context. Errors: errc::secret_exposed where others may read the key, those of
-/// read_file, errc::net_tls_identity where certificate and key don't make one identity.
+/// A server's context. Errors: errc::secret_exposed if other users can read the key, those of
+/// read_file, errc::net_tls_identity if the certificate and key are invalid or do not match.
 [[nodiscard]] Outcome<boost::asio::ssl::context> server_context(const TlsIdentity& identity);
 
 /// The file under `root` with the system's certificate authorities, if OpenSSL would not find them.
@@ -20,16 +20,16 @@ namespace daymark::net::internal {
 /// A client's context for this trust. Errors: those of read_file, errc::net_tls_trust.
 [[nodiscard]] Outcome<boost::asio::ssl::context> client_context(const TlsTrust& trust);
 
-/// Sets what is checked while hands are shaken: the certificates of the trust, the time, and the
-/// host's name where certificate authorities decide.
+/// Sets what the handshake verifies: the trusted certificates, the validity period and, if
+/// certificate authorities are used, the host name.
 [[nodiscard]] boost::system::error_code expect_peer(SSL* ssl, const TlsTrust& trust,
                                                     const std::string& host);
 
 /// Lets one client connection use TLS 1.2, with ECDHE and AEAD ciphers only.
 void accept_tls12(SSL* ssl);
 
-/// After the handshake, before anything is sent. Errors: errc::net_tls_pin where the peer has
-/// another key than the pinned one.
+/// Call this after the handshake and before sending anything. Errors: errc::net_tls_pin if the
+/// peer's key is not the pinned one.
 [[nodiscard]] Result<void> check_pin(SSL* ssl, const TlsTrust& trust);
 
 /// Why the handshake failed: errc::net_tls_certificate with OpenSSL's reason if the peer's

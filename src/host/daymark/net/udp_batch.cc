@@ -18,16 +18,17 @@ namespace daymark::net {
 
 namespace {
 
-/// For a stamp and, on the error queue, the number of its packet.
+/// Room for a timestamp and, on the error queue, its packet's number.
 constexpr std::size_t control_size = 256;
-/// On most cards the stamp is there when the call returns; a queueing discipline may hold it back.
+/// With most network cards, the timestamp is ready when the call returns. A queueing discipline can
+/// delay it.
 constexpr timespec stamp_wait{0, 100'000};
 constexpr int stamp_tries = 2;
 
 }  // namespace
 
-/// Where the kernel reads and writes: made once, so that a batch costs no allocation. What it wrote
-/// to is made ready again, and nothing else.
+/// The buffers for the system calls. They are allocated once, and only the entries that the kernel
+/// has written are reset for the next batch.
 struct UdpBatch::Space {
   struct Control {
     alignas(cmsghdr) std::array<Byte, control_size> bytes{};
@@ -108,7 +109,7 @@ Outcome<std::span<const Datagram>> UdpBatch::take() {
   const int got = ::recvmmsg(socket_.descriptor(), space.messages_in.data(), udp_batch_max,
                              MSG_DONTWAIT, nullptr);
   if (got < 0) {
-    // A refused port of an earlier packet is reported here and concerns nobody else.
+    // ECONNREFUSED here is about an earlier packet, and does not affect other peers.
     const bool nothing = errno == EAGAIN || errno == EINTR || errno == ECONNREFUSED;
     if (nothing) return std::span<const Datagram>();
     return refuse(errc::net_io, print_endpoint(local()), os_error_text());
@@ -138,7 +139,7 @@ Outcome<std::span<const Datagram>> UdpBatch::receive(Millis timeout) {
     pollfd watched{socket_.descriptor(), POLLIN, 0};
     const int ready =
         ::poll(&watched, 1, static_cast<int>(std::min<std::int64_t>(left, 3'600'000)));
-    // A late stamp shows as POLLERR and would spin: take it off.
+    // A late timestamp raises POLLERR, so it must be consumed to avoid a busy loop.
     if (ready > 0 && (watched.revents & POLLERR) != 0) (void)collect_once();
     DAYMARK_TRY(auto got, take());
     if (!got.empty()) return got;
@@ -161,13 +162,14 @@ std::span<const std::optional<Stamp>> UdpBatch::send(std::span<const Outgoing> d
   return std::span(space.sent).first(count);
 }
 
-/// Sends what leaves in one call; how many, 0 where the first of them can't be sent.
+/// Sends as many datagrams as one call accepts, and returns their number. That is 0 if the first
+/// cannot be sent.
 std::size_t UdpBatch::send_run(std::size_t from, std::size_t end) {
   Space& space = *space_;
   const std::size_t stride = end - from <= udp_stamp_stride ? 1 : udp_stamp_stride;
   for (std::size_t i = from; i < end; ++i)
     space.request_stamp(i, socket_.stamped_ && (i - from) % stride == 0);
-  // Taken before: a stamp after the call could shorten the round trip.
+  // The clock is read first, because a later time could make the round trip look shorter.
   const Stamp before = internal::program_stamp();
   int put = -1;
   do {
@@ -182,7 +184,7 @@ std::size_t UdpBatch::send_run(std::size_t from, std::size_t end) {
   return count;
 }
 
-/// Opens a page for the stamped datagrams that just left, and waits a little for their stamps.
+/// Opens a StampBook page for the datagrams just sent, and waits briefly for their timestamps.
 void UdpBatch::collect(std::size_t count) {
   StampBook& book = space_->book;
   book.open(count);
@@ -195,7 +197,7 @@ void UdpBatch::collect(std::size_t count) {
   }
 }
 
-/// Takes the stamps that are there; false where there are none.
+/// Reads the available timestamps, and returns false if there are none.
 bool UdpBatch::collect_once() {
   Space& space = *space_;
   const std::size_t room = std::clamp<std::size_t>(space.book.missing(), 1, udp_batch_max);
@@ -211,9 +213,9 @@ bool UdpBatch::collect_once() {
   return true;
 }
 
-/// Whether the kernel counted a datagram that it could not send is not known, and a number too low
-/// would give a datagram the stamp of a later one. So both begin anew; stamps of before are dropped
-/// here or, where they come later, are outside the caller's two readings of the clock.
+/// It is unknown whether the kernel numbered a datagram that it could not send, and a count that is
+/// too low would give a datagram a later one's timestamp. So both counts restart. Old timestamps
+/// are dropped here, and any that arrive later fall outside the caller's two clock readings.
 void UdpBatch::renumber() {
   if (!socket_.stamped_) return;
   socket_.stamped_ =

@@ -1,4 +1,4 @@
-// Many datagrams by one system call each way, with the kernel's stamps: for a beacon under load.
+// Sends and receives many datagrams per system call, with kernel timestamps, for a busy beacon.
 #pragma once
 
 #include <cstddef>
@@ -12,14 +12,14 @@
 
 namespace daymark::net {
 
-/// Most datagrams of one call.
+/// The maximum number of datagrams per call.
 inline constexpr std::size_t udp_batch_max = 64;
 
-/// The kernel stamps every fourth datagram of a longer batch: a stamp costs a third of a
-/// sending.
+/// In a longer batch, only every fourth datagram is timestamped, because that adds a third to the
+/// cost of sending it.
 inline constexpr std::size_t udp_stamp_stride = 4;
 
-/// A datagram that is to leave; `content` stays until send returns.
+/// A datagram to send. `content` must be valid until send() returns.
 struct Outgoing {
   Endpoint to;
   ByteView content;
@@ -28,8 +28,8 @@ struct Outgoing {
 /// A bound socket that receives and sends in batches. One thread at a time.
 class UdpBatch {
  public:
-  /// Takes the socket over. Datagrams longer than `datagram_max` are dropped: they could only be
-  /// misread.
+  /// Takes ownership of the socket. Datagrams longer than `datagram_max` are dropped, not
+  /// truncated.
   UdpBatch(UdpSocket socket, std::size_t datagram_max);
   UdpBatch(UdpBatch&&) noexcept;
   UdpBatch& operator=(UdpBatch&&) noexcept;
@@ -39,16 +39,16 @@ class UdpBatch {
 
   [[nodiscard]] const Endpoint& local() const { return socket_.local(); }
 
-  /// What is there, at most udp_batch_max datagrams; waits for the first one, and gives none where
-  /// none came in time. The views hold until the next call. Errors: errc::net_io.
+  /// Waits up to `timeout` for a datagram, and returns those that have arrived, at most
+  /// udp_batch_max. The views are valid until the next call. Errors: errc::net_io.
   [[nodiscard]] Outcome<std::span<const Datagram>> receive(Millis timeout);
 
-  /// Sends at most udp_batch_max datagrams: when each left, or nothing for one that could not be
-  /// sent (the others are not concerned). Up to udp_stamp_stride datagrams have each the kernel's
-  /// stamp of its own passage; of more, each has that of the last stamped one up to itself, at most
-  /// three sendings earlier. Where the kernel gave no stamp in time, the stamp is the program's
-  /// from before the call. An earlier stamp than the sending can only make a round trip longer. The
-  /// result holds until the next call.
+  /// Sends at most udp_batch_max datagrams. Returns the time at which each left, or nothing for one
+  /// that could not be sent, which does not affect the others. In a batch of up to
+  /// udp_stamp_stride, each has its own kernel timestamp. In a longer one, each has that of the
+  /// last timestamped datagram, at most three earlier. If the kernel gives none in time, the
+  /// clock's reading from before the call is used. A time that is too early can only make a round
+  /// trip look longer. The result is valid until the next call.
   [[nodiscard]] std::span<const std::optional<Stamp>> send(std::span<const Outgoing> datagrams);
 
  private:

@@ -15,8 +15,7 @@ namespace daymark::net {
 
 namespace {
 
-/// What a router or the peer said to an earlier packet is reported once, to whichever call comes
-/// next.
+/// An ICMP error for an earlier packet is reported once, by whichever call comes next.
 bool concerns_earlier_packet() {
   return errno == ECONNREFUSED || errno == EHOSTUNREACH || errno == ENETUNREACH || errno == EINTR;
 }
@@ -47,7 +46,7 @@ Outcome<void> ConnectedUdp::send(ByteView content) {
 }
 
 Outcome<std::optional<ByteView>> ConnectedUdp::take(MutableBytes buffer) {
-  // MSG_TRUNC: the packet's own size, also where it is longer than the buffer.
+  // MSG_TRUNC returns the packet's real size, even if it is longer than the buffer.
   const ssize_t got = ::recv(socket_.get(), buffer.data(), buffer.size(), MSG_DONTWAIT | MSG_TRUNC);
   if (got < 0) {
     if (errno == EAGAIN || concerns_earlier_packet()) return std::nullopt;

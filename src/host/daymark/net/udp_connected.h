@@ -1,4 +1,4 @@
-// A UDP socket with one peer: for ranging, where the shortest way through the kernel counts.
+// A UDP socket with one peer. It is for ranging, which needs the lowest latency.
 #pragma once
 
 #include <optional>
@@ -12,9 +12,9 @@
 
 namespace daymark::net {
 
-/// Connected: the kernel keeps the route (half a microsecond less for each round trip than asking
-/// for it anew) and drops whatever comes from another address or port. Takes no stamps. One thread
-/// at a time.
+/// On a connected socket, the kernel caches the route, which saves half a microsecond per round
+/// trip, and drops packets from other addresses and ports. There are no timestamps. Not
+/// thread-safe.
 class ConnectedUdp {
  public:
   /// `peer` is numeric. Errors (subject: the peer): errc::net_address_malformed,
@@ -23,15 +23,15 @@ class ConnectedUdp {
 
   [[nodiscard]] const Endpoint& peer() const { return peer_; }
 
-  /// Sends one packet. A port that is closed at the peer is no error: it may open again.
-  /// Errors (subject: the peer): errc::net_io.
+  /// Sends one packet. A closed port at the peer is not an error, because it may open again. Errors
+  /// (subject: the peer): errc::net_io.
   [[nodiscard]] Outcome<void> send(ByteView content);
 
-  /// The packet that is there, a view into `buffer`, or none; never waits. A packet longer than
-  /// `buffer` is dropped: it could only be misread. Errors (subject: the peer): errc::net_io.
+  /// Returns a packet that has arrived, as a view of `buffer`, without waiting. A packet longer
+  /// than `buffer` is dropped, not truncated. Errors (subject: the peer): errc::net_io.
   [[nodiscard]] Outcome<std::optional<ByteView>> take(MutableBytes buffer);
 
-  /// The same, and waits for at most `timeout`.
+  /// Like take(), but waits for at most `timeout`.
   [[nodiscard]] Outcome<std::optional<ByteView>> receive(MutableBytes buffer, Millis timeout);
 
  private:

@@ -74,7 +74,7 @@ Stamp program_stamp() {
 }
 
 bool ask_for_stamps(int fd, StampedSends sends) {
-  // The kernel begins to count anew only where it did not number before.
+  // The kernel restarts its numbering only if SOF_TIMESTAMPING_OPT_ID was off before.
   const unsigned numbered = stamps_unnumbered | SOF_TIMESTAMPING_OPT_ID;
   return set_stamps(fd, stamps_unnumbered) &&
          set_stamps(fd, sends == StampedSends::all ? numbered | stamp_sent : numbered);

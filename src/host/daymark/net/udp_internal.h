@@ -1,4 +1,4 @@
-// What UdpSocket and UdpBatch know of the kernel's addresses and stamps.
+// The socket addresses and kernel timestamps that UdpSocket and UdpBatch share.
 #pragma once
 
 #include <array>
@@ -12,7 +12,7 @@
 
 namespace daymark::net::internal {
 
-/// Any address of the two families, as the kernel wants it.
+/// An IPv4 or IPv6 socket address.
 struct Address {
   sockaddr_storage storage{};
   socklen_t size = 0;
@@ -29,9 +29,9 @@ struct Address {
 /// Which sent packets are stamped: all, or those that carry a StampRequest.
 enum class StampedSends { all, requested };
 
-/// Stamps of both directions; those of sent packets come by the error queue with the packet's
-/// number among the stamped ones (SOF_TIMESTAMPING_OPT_ID), from 0. False where the kernel has
-/// none. Asking anew makes the numbers begin with 0 again.
+/// Enables timestamps in both directions, and returns false if the kernel does not support them.
+/// Those of sent packets arrive on the error queue, numbered from 0 (SOF_TIMESTAMPING_OPT_ID).
+/// Another call restarts the numbering.
 [[nodiscard]] bool ask_for_stamps(int fd, StampedSends sends);
 
 /// The control message that asks for the stamp of one packet.
@@ -40,7 +40,7 @@ struct StampRequest {
   alignas(cmsghdr) std::array<Byte, CMSG_SPACE(sizeof(std::uint32_t))> bytes{};
 };
 
-/// What the kernel said beside a packet: its time, and of which sent packet.
+/// A packet's control data: its timestamp and, for a sent packet, its number.
 struct Notice {
   std::optional<Stamp> stamp;
   std::optional<std::uint32_t> packet;

@@ -12,7 +12,8 @@ namespace daymark::order {
 
 namespace {
 
-/// How far a drafter's clock may be ahead: a day later the log's time makes the order void.
+/// How far a drafter's clock may be ahead. An order that is issued more than a day after its log
+/// time is void.
 constexpr Millis drafted_ahead = days(1);
 
 Outcome<void> check_next(OrderKind kind, ByteView content) {

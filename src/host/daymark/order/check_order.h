@@ -1,4 +1,4 @@
-// Whether an order is worth a signature: what drafters and signers ask before they go on.
+// The checks that drafters and signers apply to an order before they sign it.
 #pragma once
 
 #include "daymark/order/lawful.h"
@@ -6,10 +6,10 @@
 
 namespace daymark::order {
 
-/// check_lawful on a file that may lack signatures, for every moment from `now` to its expiry at
-/// which it may enter the log; and check_charter on the charter that an amendment or a transfer
-/// brings. Errors: those of check_lawful, errc::order_bounds for an order from the future, the
-/// first finding's rule with its detail.
+/// Runs check_lawful on a file that may lack signatures, for any log time from `now` until it
+/// expires. It also runs check_charter on the charter in an amendment or transfer. Errors: those of
+/// check_lawful, errc::order_bounds for a postdated order, and the rule and detail of the charter's
+/// first finding.
 [[nodiscard]] Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter,
                                           UnixMillis now);
 

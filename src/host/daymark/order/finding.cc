@@ -20,10 +20,11 @@ namespace {
 using cbor::Reader;
 using cbor::Writer;
 
-/// Statements that stand in a content: COSE_Sign1 around a text.
+/// The largest size of the owner's answer, which is a COSE_Sign1 around a text.
 constexpr std::size_t answer_size_max = 1024;
 
-/// Lower-case letters, digits, '.', '_' and '-': a rule's name outlives its sentence.
+/// A rule's code has only lower-case letters, digits, '.', '_' and '-'. It stays the same when the
+/// rule is reworded.
 bool is_rule_code(std::string_view code) {
   const auto allowed = [](char c) {
     return (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || c == '.' || c == '-' || c == '_';
@@ -95,7 +96,7 @@ Result<FindingContent> parse_content(ByteView content) {
   return out;
 }
 
-/// PROTOCOL §4.3: the owner's own words on this very notice, or none after its deadline.
+/// PROTOCOL §4.3: the owner has answered this notice, or the deadline had passed at the decision.
 Result<void> check_owner_answer(const FindingContent& content, const Finding& finding,
                                 const Charter& charter) {
   if (content.answer.empty()) {
@@ -110,8 +111,8 @@ Result<void> check_owner_answer(const FindingContent& content, const Finding& fi
   return same ? ok() : fail(errc::finding_answer, field::finding);
 }
 
-/// Nobody is given less time to answer than the charter's notice, nor less to appeal than its
-/// appeal time.
+/// The owner must get at least the charter's notice period to answer, and its appeal period to
+/// appeal.
 Result<void> check_times(const Finding& finding, const Charter& charter) {
   const FindingNotice& notice = finding.notice;
   const Decision& decision = finding.decision;
@@ -121,8 +122,8 @@ Result<void> check_times(const Finding& finding, const Charter& charter) {
   return fair ? ok() : fail(errc::finding_times, field::until);
 }
 
-/// A denial ends in a lapse: it takes the parties that a suspension of the same chip takes, and no
-/// party fills that quorum alone (PROTOCOL §1.2).
+/// A denial stops a GPU, so it needs the quorum of a suspension, and no signer may meet that quorum
+/// alone (PROTOCOL §1.2).
 Result<void> check_finding_quorum(tlog::MemberSet signers, const Charter& charter) {
   DAYMARK_TRY(const tlog::Policy quorum, quorum_of(charter, OrderKind::suspend));
   if (!quorum.met_by(signers)) return fail(errc::order_quorum, field::parties);
@@ -184,7 +185,7 @@ Result<FindingNotice> parse_notice(ByteView encoded) {
   DAYMARK_TRY(out.issued, internal::read_time(in, field::issued));
   DAYMARK_TRY(out.answer_until, internal::read_time(in, field::until));
   DAYMARK_CHECK(in.expect_end());
-  // A finding without evidence is an opinion.
+  // A finding must cite evidence.
   if (out.evidence.empty()) return fail(errc::finding_malformed, field::evidence);
   if (!is_rule_code(out.code)) return fail(errc::finding_malformed, field::reason);
   return out;
@@ -272,7 +273,7 @@ Result<UnixMillis> prove_finding(const FindingFile& file, std::string_view proof
   DAYMARK_TRY(const tlog::Policy mirrors, tlog::Policy::parse(charter.mirror_policy));
   const tlog::LogTrust trust{&witnesses, &mirrors};
   DAYMARK_TRY(const tlog::LoggedEntry entry, tlog::verify_logged(envelope, parsed, trust));
-  // The witnesses' clocks, not the deciders', say whether the deadline was past.
+  // The witnesses' clocks, not the signers', decide whether the deadline had passed.
   const Finding& finding = verified.finding();
   const bool in_time = finding.answer || entry.logged_at() >= finding.notice.answer_until;
   if (!in_time) return fail(errc::finding_early, field::until);

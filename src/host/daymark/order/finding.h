@@ -7,9 +7,9 @@
 //   payload = [1, fleet, commitment, box, [sealed key…]]
 //   entry   = COSE_Sign by the quorum of a suspension, "daymark finding v1"
 //
-// A finding is no order: it takes nothing and stands in no stream. A denial that cites it ends in a
-// lapse, so it asks for as many parties as the suspension that would stop the same chip. The
-// content is sealed as orders' contents are. docs/spec/orders.md shows an example.
+// A finding is not an order, and belongs to no stream. A denial that cites it stops a GPU, so it
+// needs the same parties as a suspension. Its content is encrypted like that of an order.
+// docs/spec/orders.md shows an example.
 #pragma once
 
 #include <optional>
@@ -29,10 +29,10 @@ inline constexpr std::string_view finding_notice_purpose = "daymark finding noti
 inline constexpr std::size_t finding_evidence_max = 8;
 inline constexpr std::size_t finding_text_max = 512;
 inline constexpr std::size_t finding_code_max = 64;
-/// Largest size of a file, and so of what the authority takes.
+/// The largest file, which is also the largest that the authority accepts.
 inline constexpr std::size_t finding_file_size_max = order_file_size_max;
 
-/// What kind of document an evidence's SHA-256 is of.
+/// The kind of document that a piece of evidence is the SHA-256 of.
 enum class EvidenceKind : std::uint8_t { attestation = 1, receipt = 2, verdict = 3, other = 4 };
 
 struct Evidence {
@@ -41,11 +41,11 @@ struct Evidence {
   friend bool operator==(const Evidence&, const Evidence&) = default;
 };
 
-/// What is held against a chip, or against the whole fleet, and until when its owner may answer.
+/// An allegation against a GPU or the whole fleet, and the deadline for the owner's answer.
 struct FindingNotice {
   FleetId fleet{};
   std::optional<ChipId> chip;  ///< none: the fleet
-  std::string code;            ///< of the rule, stable: crypto::is_name, dots and all
+  std::string code;            ///< the rule's stable identifier
   std::string rule;            ///< the same as a sentence
   std::vector<Evidence> evidence;
   UnixMillis issued;
@@ -59,13 +59,13 @@ struct FindingNotice {
 /// What an answer names: tagged_hash(finding_notice_purpose, notice).
 [[nodiscard]] Digest notice_hash(ByteView notice);
 
-/// COSE_Sign1 by the owner over what it says to a notice. Errors: those of parse_notice, the
-/// signer's.
+/// Returns the owner's answer to a notice as a COSE_Sign1. Errors: those of parse_notice and of the
+/// signer.
 [[nodiscard]] Outcome<std::vector<Byte>> make_finding_answer(ByteView notice, UnixMillis issued,
                                                              std::string_view text,
                                                              crypto::Signer& owner);
 
-/// A notice on its way: [1, notice, answer / null].
+/// The file that is passed to the owner and back: [1, notice, answer / null].
 struct NoticeFile {
   std::vector<Byte> notice;
   std::vector<Byte> answer;  ///< empty: none yet
@@ -74,30 +74,30 @@ struct NoticeFile {
 [[nodiscard]] Result<NoticeFile> parse_notice_file(ByteView encoded);
 [[nodiscard]] std::vector<Byte> print_notice_file(const NoticeFile& file);
 
-/// What the deciders say.
+/// The signers' decision.
 struct Decision {
   UnixMillis decided;
-  bool denies = true;  ///< else the matter is dismissed, and nothing may cite the finding
+  bool denies = true;  ///< false if it is dismissed, so that no denial may cite it
   std::string text;
   UnixMillis appeal_until;
   friend bool operator==(const Decision&, const Decision&) = default;
 };
 
-/// A decided finding between its signers, and what the authority keeps:
-/// [1, payload, [[key id, signature]…], salt, content].
+/// A decided finding, as its signers exchange it and the authority stores it: [1, payload, [[key
+/// id, signature]…], salt, content].
 struct FindingFile : SignedFile {};
 
-/// Commits to the content and seals it to the parties that may read a suspension's, the owner among
-/// them. Errors: those of parse_notice, errc::finding_malformed, errc::order_size.
+/// Commits to the content, and encrypts it for the parties that may read suspensions, including the
+/// owner. Errors: those of parse_notice, errc::finding_malformed, errc::order_size.
 [[nodiscard]] Result<FindingFile> decide(const NoticeFile& file, const Decision& decision,
                                          const Charter& charter, Random& random);
 
-/// Form, and that the content is the one that the payload commits to. Errors: also
+/// Checks the format, and that the payload commits to the content. Errors: also
 /// errc::order_commitment, errc::order_signer_duplicate.
 [[nodiscard]] Result<FindingFile> parse_finding_file(ByteView encoded);
 [[nodiscard]] std::vector<Byte> print_finding_file(const FindingFile& file);
 
-/// A finding without the proof of what it says: form alone.
+/// A finding that has been parsed but not verified.
 struct Finding {
   Digest hash{};
   FindingNotice notice;
@@ -112,18 +112,18 @@ struct Finding {
 [[nodiscard]] Outcome<void> sign_finding(FindingFile& file, const Charter& charter,
                                          crypto::Signer& signer);
 
-/// The entry of the log. Errors: errc::cose_signers where nobody signed, errc::order_size.
+/// The log entry. Errors: errc::cose_signers if nobody has signed, errc::order_size.
 [[nodiscard]] Result<std::vector<Byte>> finding_envelope(const FindingFile& file);
 
 /// Whether an entry of the log claims to be a finding.
 [[nodiscard]] bool is_finding_entry(ByteView envelope);
 
-/// Salt and content out of an entry, for a party that holds its opening key. Errors:
-/// errc::seal_not_opened, errc::order_commitment, those of the parsers.
+/// Decrypts the salt and content of a log entry with a party's key. Errors: errc::seal_not_opened,
+/// errc::order_commitment, and those of the parsers.
 [[nodiscard]] Result<FindingFile> open_finding(ByteView envelope,
                                                const crypto::ExchangeSecretKey& key);
 
-/// Follows every rule but the log's: made only by verify_finding.
+/// A finding that has passed all checks except the log proof. Only verify_finding creates one.
 class VerifiedFinding {
  public:
   [[nodiscard]] const Finding& finding() const { return finding_; }
@@ -138,17 +138,17 @@ class VerifiedFinding {
   tlog::MemberSet signers_ = 0;
 };
 
-/// Fleet, commitment, signatures, the quorum of a suspension and no party alone, the owner's answer
-/// or its deadline past, and deadlines of the charter's lengths: the notice to answer, the appeal
-/// time to appeal. Errors: those of read_finding, errc::order_charter, errc::order_quorum,
-/// errc::order_one_party, errc::cose_signature, errc::order_signer_*, errc::finding_answer,
-/// errc::finding_early, errc::finding_times.
+/// Checks the fleet, the commitment and the signatures. They must meet the quorum of a suspension,
+/// and no signer may meet it alone. The owner must have answered or missed the deadline, and the
+/// deadlines must allow the charter's notice and appeal periods. Errors: those of read_finding,
+/// errc::order_charter, errc::order_quorum, errc::order_one_party, errc::cose_signature,
+/// errc::order_signer_*, errc::finding_answer, errc::finding_early, errc::finding_times.
 [[nodiscard]] Result<VerifiedFinding> verify_finding(const FindingFile& file,
                                                      const Charter& charter);
 
-/// As verify_finding, and in the log under its witnesses and mirrors: returns when. Where the owner
-/// did not answer, the log saw the finding only after the deadline. Errors: also those of
-/// verify_logged and of parse_proof.
+/// Like verify_finding, but also checks the log proof with its witnesses and mirrors, and returns
+/// the log time. If the owner did not answer, the finding must have been logged after the deadline.
+/// Errors: also those of verify_logged and parse_proof.
 [[nodiscard]] Result<UnixMillis> prove_finding(const FindingFile& file, std::string_view proof,
                                                const Charter& charter);
 

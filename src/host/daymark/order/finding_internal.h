@@ -1,4 +1,4 @@
-// What reading, writing and judging findings have in common.
+// The parsers that finding.cc and finding_file.cc share.
 #pragma once
 
 #include "daymark/cbor/reader.h"

@@ -1,4 +1,4 @@
-// What an order's content names: chips, and the charter that takes over.
+// Extracts the GPUs and the next charter from an order's content.
 #pragma once
 
 #include <vector>
@@ -8,15 +8,15 @@
 
 namespace daymark::order {
 
-/// The chips, each with the place that the order has in its stream; none for orders of the whole
-/// fleet and for licences. Errors: those of the content's parser.
+/// The GPUs that the order names, each with the order's position in that GPU's stream. The list is
+/// empty for fleet orders and licences. Errors: those of the content's parser.
 [[nodiscard]] Result<std::vector<Target>> named_targets(OrderKind kind, ByteView content);
 
-/// The charter that an amendment or a transfer brings, a view into `content`; empty for other
-/// kinds. Errors: as above.
+/// The charter in an amendment or transfer, as a view of `content`. It is empty for other kinds.
+/// Errors: those of the content's parser.
 [[nodiscard]] Result<ByteView> named_charter(OrderKind kind, ByteView content);
 
-/// Whose vouchers count for an enrolment; none where the charter names no maker.
+/// The party that signs vouchers for enrolment, or null if the charter names no maker.
 [[nodiscard]] const Party* maker_of(const Charter& charter);
 
 }  // namespace daymark::order

@@ -1,4 +1,4 @@
-// What the files of orders and of findings do alike: form, signatures and whose they are.
+// The file format and signature checks that orders and findings share.
 #pragma once
 
 #include <span>
@@ -12,14 +12,14 @@
 
 namespace daymark::order::internal {
 
-/// Reads `[1, payload, [[key id, signature]...], salt, content]` to its end; what payload and
-/// content say is for the caller. Errors: `malformed` for another version,
-/// errc::order_signer_duplicate for one key twice, errc::cbor_*.
+/// Parses `[1, payload, [[key id, signature]...], salt, content]`, without interpreting the payload
+/// or the content. Errors: `malformed` for another version, errc::order_signer_duplicate if a key
+/// appears twice, errc::cbor_*.
 [[nodiscard]] Result<SignedFile> read_signed_file(ByteView encoded, Errc malformed);
 [[nodiscard]] std::vector<Byte> print_signed_file(const SignedFile& file);
 
-/// The parties that signed, by the key ids alone. Errors: errc::order_signer_unknown,
-/// errc::order_signer_duplicate for one party twice, by key and spare.
+/// The parties that signed, going only by the key IDs. Errors: errc::order_signer_unknown,
+/// errc::order_signer_duplicate if a party used both its key and its spare.
 [[nodiscard]] Result<tlog::MemberSet> signing_parties(std::span<const FileSignature> signatures,
                                                       const Charter& charter);
 
@@ -27,12 +27,12 @@ namespace daymark::order::internal {
 [[nodiscard]] Result<void> check_room(const SignedFile& file, const Charter& charter,
                                       const KeyId& key);
 
-/// Each signature over the payload, by key or spare of its party. Errors:
+/// Verifies each signature over the payload, with its party's key or spare. Errors:
 /// errc::order_signer_unknown, errc::cose_signature.
 [[nodiscard]] Result<void> check_signatures(const SignedFile& file, const Charter& charter,
                                             std::string_view purpose);
 
-/// The COSE_Sign that is logged. Errors: errc::cose_signers where nobody signed, errc::order_size.
+/// The COSE_Sign that is logged. Errors: errc::cose_signers if nobody has signed, errc::order_size.
 [[nodiscard]] Result<std::vector<Byte>> signed_envelope(const SignedFile& file);
 
 }  // namespace daymark::order::internal

@@ -24,7 +24,7 @@ Outcome<Millis> span_at(const JsonNode& bounds, std::string_view name) {
   return end.whole_seconds();
 }
 
-/// Both ends of the member `name`, each read by `read`.
+/// Reads "least" and "most" of the field `name` with `read`.
 template <class Value>
 Outcome<Between<Value>> between(const JsonNode& root, std::string_view name,
                                 Outcome<Value> (*read)(const JsonNode&, std::string_view)) {
@@ -58,7 +58,7 @@ Outcome<bool> denials_at(const JsonNode& root) {
   return word == 1;
 }
 
-/// The terms beside those that every rule file bounds.
+/// Reads the optional terms.
 Outcome<void> read_other_terms(const JsonNode& root, SigningRules& out) {
   out.any_programs = root.has("programs") && out.programs.empty();
   if (root.has("level_least")) {
@@ -78,7 +78,7 @@ Outcome<void> read_other_terms(const JsonNode& root, SigningRules& out) {
   return {};
 }
 
-/// The member that the leaf breaks, or nothing.
+/// The name of the rule that the leaf breaks, or an empty string.
 std::string_view broken(const Leaf& leaf, const SigningRules& rules) {
   if (leaf.kind == LeafKind::denial) {
     return leaf.finding == Digest{} || rules.denials ? "" : "denials";

@@ -1,10 +1,11 @@
-// What somebody lets a program sign in their name: bounds for every leaf of a licence batch.
+// The limits within which a party lets a program sign for it. They apply to every leaf of a licence
+// batch.
 //
 //   {"validity": {"least": "1d", "most": "7d"}, "cluster": {"least": 1, "most": 64},
 //    "allowance_teraops": {"least": 1, "most": 1000000000000}}
 //
-// Each of these three must be there with both ends: a bound that is left out would sign anything.
-// "denials" is "none", which holds where it is left out, or "with_finding".
+// These three fields are required, each with both ends, because a missing limit would allow
+// anything. "denials" is "none" (the default) or "with_finding".
 //
 // The other terms are signed where the rules name them: "link_megabytes_per_second" and
 // "level_least" (both ends), "programs" (a list of roots, or "any"), "job_classes" ("any"), and
@@ -44,17 +45,17 @@ struct SigningRules {
   bool needs_fence = false;
 };
 
-/// Errors: errc::json_malformed, errc::duration_malformed, errc::hex_malformed; the failure's
-/// subject is the member.
+/// Errors: errc::json_malformed, errc::duration_malformed, errc::hex_malformed. The subject is the
+/// field.
 [[nodiscard]] Outcome<SigningRules> parse_signing_rules(std::string_view json);
 
-/// A denial for want of a request takes nothing away and passes always. Errors: errc::signing_rule
-/// with the chip as subject and the member that it breaks as detail.
+/// A denial because the GPU sent no request restricts nothing, and always passes. Errors:
+/// errc::signing_rule, with the GPU as the subject and the broken rule as the detail.
 [[nodiscard]] Outcome<void> keeps_rules(const Leaf& leaf, const SigningRules& rules);
 
-/// The first term that the leaf narrows although the rules do not name it; empty where there is
-/// none. `last` is the chip's last licence, or null. A licence that begins later than `now` and a
-/// margin narrows "start".
+/// The first term that the leaf narrows although the rules do not name it, or an empty string.
+/// `last` is the GPU's last licence, or null. A licence that begins more than a margin after `now`
+/// narrows "start".
 [[nodiscard]] std::string_view unnamed_term(const Leaf& leaf, const SigningRules& rules,
                                             const Leaf* last, UnixMillis now);
 

@@ -1,4 +1,4 @@
-// What a maker's voucher calls a chip.
+// Reads the labels that a maker's voucher gives a GPU.
 #pragma once
 
 #include <string_view>
@@ -14,8 +14,8 @@ struct ChipLabel {
   std::string_view serial;
 };
 
-/// Checks no signature: `voucher` is that of an enrolment which was proven. Errors: errc::cose_*,
-/// errc::cbor_*.
+/// Does not check the signature, so `voucher` must come from a proven enrolment. Errors:
+/// errc::cose_*, errc::cbor_*.
 [[nodiscard]] Result<ChipLabel> parse_chip_label(ByteView voucher);
 
 }  // namespace daymark::order

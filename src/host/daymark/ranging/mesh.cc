@@ -39,7 +39,7 @@ Result<MeshEntry> read_entry(cbor::Reader& reader) {
   return out;
 }
 
-/// One order, so that one mesh has one form.
+/// Peers must be sorted, so that a mesh has exactly one encoding.
 Result<void> check_peers(const Mesh& mesh) {
   const MeshEntry* last = nullptr;
   for (const MeshEntry& entry : mesh.entries) {

@@ -1,11 +1,12 @@
-// What beacons say of one another: each ranges the others as if it were a chip, and publishes the
-// receipts that they signed for it (docs/spec/ranging.md).
+// Beacons check each other's locations. Each measures its round trips to the others as a chip
+// would, and publishes the receipts that they signed (docs/spec/ranging.md).
 //
 //   COSE_Sign1 by the beacon, "daymark mesh v1":
 //   [1, beacon key, latitude, longitude, time, [* [peer key, nonce, receipt]]]
 //
-// A beacon whose declared place is wrong is nearer to some peer than light allows, and that peer's
-// receipt shows it. Delay can hide a wrong place, but accuses nobody.
+// If a beacon's declared location is wrong, some peer's receipt can show a round trip that is
+// faster than light. Added delay can hide a wrong location, but cannot incriminate an honest
+// beacon.
 #pragma once
 
 #include <span>
@@ -21,7 +22,7 @@ namespace daymark::ranging {
 
 inline constexpr std::string_view mesh_purpose = "daymark mesh v1";
 inline constexpr std::size_t mesh_peers_max = 64;
-/// Around each receipt: two arrays of 32 bytes and their heads.
+/// The largest receipt, plus two byte strings of 32 bytes and their headers.
 inline constexpr std::size_t mesh_entry_size_max = receipt_size_max + 80;
 inline constexpr std::size_t mesh_size_max = 256 + mesh_peers_max * mesh_entry_size_max;
 
@@ -38,13 +39,13 @@ struct Mesh {
   crypto::PublicKey beacon;
   order::PlaceE7 place;
   UnixMillis time;                 ///< the beacon's clock when it signed
-  std::vector<MeshEntry> entries;  ///< by rising key of the peer, each once, never the beacon's own
+  std::vector<MeshEntry> entries;  ///< sorted by peer key; no duplicates, and not the beacon itself
 
   friend bool operator==(const Mesh&, const Mesh&) = default;
 };
 
-/// Form and bounds alone; verifies nothing.
-/// Errors: errc::mesh_malformed, errc::mesh_peer (twice, out of order, or itself), errc::cbor_*.
+/// Checks only the format and the limits. Errors: errc::mesh_malformed, errc::mesh_peer (a
+/// duplicate, out of order, or the beacon itself), errc::cbor_*.
 [[nodiscard]] Result<Mesh> parse_mesh(ByteView payload);
 
 /// Writes the same bytes that parse_mesh reads; sorts the entries. Errors: errc::mesh_malformed,
@@ -54,8 +55,8 @@ struct Mesh {
 /// Writes and signs. Errors: those of write_mesh.
 [[nodiscard]] Result<std::vector<Byte>> sign_mesh(const Mesh& mesh, const crypto::SecretKey& key);
 
-/// A mesh whose signatures and places have been checked, its receipts' as well; made only by
-/// verify_mesh.
+/// A mesh whose signatures and locations, including those of its receipts, have been verified. Only
+/// verify_mesh creates one.
 class VerifiedMesh {
  public:
   /// A peer timed this mesh's beacon.
@@ -64,7 +65,7 @@ class VerifiedMesh {
     Receipt receipt;
   };
 
-  /// Whose it is: index into the same beacons.
+  /// The index of the mesh's own beacon in the same list.
   [[nodiscard]] std::size_t beacon() const { return beacon_; }
 
   [[nodiscard]] UnixMillis time() const { return time_; }
@@ -81,10 +82,9 @@ class VerifiedMesh {
   std::vector<Timing> timings_;
 };
 
-/// Against the beacons of a charter. One receipt that does not verify refuses the whole: whoever
-/// signed the mesh had to check it first.
-/// Errors: errc::mesh_beacon, errc::mesh_place, errc::mesh_peer (unknown), errc::cose_*, those of
-/// parse_mesh and verify_receipt.
+/// Verifies a mesh against the beacons of a charter. One invalid receipt rejects the whole mesh,
+/// because its signer had to check it. Errors: errc::mesh_beacon, errc::mesh_place, errc::mesh_peer
+/// (unknown), errc::cose_*, and those of parse_mesh and verify_receipt.
 [[nodiscard]] Result<VerifiedMesh> verify_mesh(ByteView message,
                                                std::span<const order::BeaconEntry> beacons);
 

@@ -92,7 +92,7 @@ Result<std::vector<Encoded>> sign_batch(std::span<const ReceiptLeaf> leaves,
                                         const crypto::SecretKey& beacon) {
   if (leaves.empty() || leaves.size() > batch_receipts_max) return fail(errc::receipt_batch);
   DAYMARK_TRY(const std::vector<Encoded> encoded, encode_all(leaves));
-  // A leaf that stood twice would be two receipts of one session.
+  // A duplicate leaf would give one session two receipts.
   if (std::set(encoded.begin(), encoded.end()).size() != encoded.size()) {
     return fail(errc::receipt_batch);
   }

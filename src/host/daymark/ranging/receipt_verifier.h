@@ -1,4 +1,4 @@
-// Receipts in numbers: one signature for each batch, one path for each receipt.
+// Verifies many receipts, with one signature check per batch and one Merkle path per receipt.
 #pragma once
 
 #include <deque>
@@ -14,9 +14,8 @@ struct ReceiptCosts {
   std::uint64_t paths = 0;
 };
 
-/// Judges as verify_receipt does, bit for bit, and remembers the roots that held: each under its
-/// whole bytes and the key that signed them. Refused roots are not remembered. The oldest root is
-/// forgotten first. Not thread-safe.
+/// Gives exactly the results of verify_receipt, but caches valid roots by their bytes and signing
+/// key. Invalid roots are not cached, and the oldest root is evicted first. Not thread-safe.
 class ReceiptVerifier {
  public:
   static constexpr std::size_t roots_default = 64;

@@ -1,4 +1,4 @@
-// What a query gives, in whichever database.
+// The interface to a row of a query result, for both SQLite and PostgreSQL.
 #pragma once
 
 #include <cstdint>
@@ -11,8 +11,8 @@
 
 namespace daymark::store {
 
-/// The columns of one row. A column of another type than asked for is errc::store_type, and so is a
-/// null: a database is input like any other.
+/// The columns of one row. A null or a column of the wrong type gives errc::store_type, because a
+/// database is untrusted input.
 class Columns {
  public:
   virtual ~Columns() = default;

@@ -1,5 +1,5 @@
-// PostgreSQL's client library, loaded at its first use. Linked, it would bring Kerberos, LDAP and a
-// second TLS library into every run of the program, also into the gates that each job waits for.
+// Loads PostgreSQL's client library on first use. Linking it would load Kerberos, LDAP and a second
+// TLS library in every run of the program, including the gates that each job waits for.
 #pragma once
 
 #include <libpq-fe.h>
@@ -25,7 +25,7 @@ struct Libpq {
 #undef DAYMARK_LIBPQ_MEMBER
 };
 
-/// Loads the library once; it stays. Safe from several threads. Errors: errc::store_library.
+/// Loads the library once, and never unloads it. Thread-safe. Errors: errc::store_library.
 [[nodiscard]] Outcome<void> load_libpq();
 
 /// The library, after load_libpq has succeeded.

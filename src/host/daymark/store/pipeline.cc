@@ -6,7 +6,8 @@ namespace daymark::store {
 
 namespace {
 
-/// Of an array's head: dimensions, whether it has nulls, type, length, first index.
+/// An array's header has the dimensions, a flag for nulls, the type, the length and the first
+/// index.
 constexpr std::size_t array_length_at = 12;
 
 template <class Unsigned>

@@ -1,4 +1,4 @@
-// Statements for PostgreSQL that travel together and are one transaction.
+// PostgreSQL statements that are sent together and run as one transaction.
 #pragma once
 
 #include <initializer_list>
@@ -32,7 +32,7 @@ class Pipeline {
     return add_with(sql, {values.begin(), values.size()});
   }
 
-  /// As add, for values that were gathered.
+  /// Like add(), for a list of values that is built at run time.
   Pipeline& add_with(std::string_view sql, std::span<const Value> values);
 
   /// Adds all statements of another pipeline.
@@ -43,7 +43,7 @@ class Pipeline {
   /// Bytes of all parameters.
   [[nodiscard]] std::size_t bytes() const { return bytes_; }
 
-  /// Whether a number was beyond 63 bits: such a pipeline is refused.
+  /// Whether a number exceeded 63 bits. Such a pipeline is refused.
   [[nodiscard]] bool is_out_of_range() const { return out_of_range_; }
 
  private:
@@ -52,7 +52,7 @@ class Pipeline {
   bool out_of_range_ = false;
 };
 
-/// A parameter of type bigint[] or bytea[]: one statement then takes a thousand rows by unnest.
+/// A parameter of type bigint[] or bytea[], so that one statement can insert many rows with unnest.
 class ArrayParameter {
  public:
   enum class Element { bigint, bytea };

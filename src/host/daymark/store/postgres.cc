@@ -15,7 +15,7 @@ namespace {
 
 using Steady = std::chrono::steady_clock;
 
-/// Callers who queued behind a failed attempt to connect are refused at once for so long.
+/// After a failed attempt to connect, callers fail at once for this long.
 constexpr std::chrono::milliseconds reconnect_pause{200};
 
 /// The server notices a client that is gone, and frees its locks. Commits wait for standbys,
@@ -58,7 +58,7 @@ Outcome<void> walk_cursor(Postgres& database, const std::string& cursor, const T
   }
 }
 
-/// Runs the step unless another program has; `number` counts from 1.
+/// Returns SQL that runs the step unless another process already has. `number` counts from 1.
 std::string once(const SchemaStep& step, std::size_t number) {
   return fmt::format(
       "DO $step$ BEGIN IF NOT EXISTS (SELECT FROM schema_steps WHERE number = {0}) THEN {1} "
@@ -179,7 +179,7 @@ Outcome<void> Postgres::each(std::string_view sql, std::initializer_list<Value> 
 
 Outcome<void> Postgres::stream(std::string_view sql, std::initializer_list<Value> values,
                                const TakeRow& take) {
-  // A prepared FETCH keeps the columns that it had first: each query has a cursor of its own name.
+  // A prepared FETCH keeps its original columns, so each query needs its own cursor name.
   const std::string cursor = fmt::format("c{}", std::hash<std::string_view>{}(sql));
   const auto declared = transact(
       Pipeline().add("BEGIN").add(fmt::format("DECLARE {} CURSOR FOR {}", cursor, sql), values));

@@ -15,7 +15,7 @@ namespace {
 
 constexpr int binary_format = 1;
 
-/// What the URL may overrule. A host that is gone is noticed within seconds.
+/// Defaults that the URL may override. They detect a dead host within seconds.
 constexpr auto connection_defaults = std::to_array<std::pair<const char*, const char*>>({
     {"fallback_application_name", "daymark"},
     {"target_session_attrs", "read-write"},
@@ -51,7 +51,7 @@ Errc code_of_sqlstate(std::string_view state) {
   return errc::store_io;
 }
 
-/// libpq writes a line for each host that it tried, and hints behind tabs.
+/// libpq writes a line for each host that it tried, and indents hints with a tab.
 std::string on_one_line(std::string_view message) {
   std::string out;
   while (!message.empty()) {
@@ -106,7 +106,7 @@ Outcome<Link> Link::connect(const PostgresUrl& url, Millis patience) {
 }
 
 bool Link::is_usable() {
-  // Nothing is asked for between two transactions: what has come is the server's farewell.
+  // No response is due between transactions, so any input means that the server is closing.
   pollfd socket{libpq().PQsocket(connection_.get()), POLLIN, 0};
   return !is_broken_ && ::poll(&socket, 1, 0) == 0;
 }
@@ -157,7 +157,7 @@ bool Link::send(const Pipeline::Statement& statement, Awaited& awaited) {
                                      formats.data(), binary_format) == 1;
 }
 
-/// The transaction is committed once the answer to the pipeline's end has come without an error.
+/// The transaction is committed once the pipeline's sync result arrives without an earlier error.
 Outcome<std::vector<PostgresRows>> Link::receive(const Awaited& awaited) {
   std::vector<PostgresRows> out;
   std::optional<Failure> first_failure;
@@ -177,7 +177,7 @@ Outcome<std::vector<PostgresRows>> Link::receive(const Awaited& awaited) {
   return out;
 }
 
-/// libpq gives a null behind the results of each statement, and two in a row where none can come.
+/// libpq returns null after each statement's results, and twice in a row if no more can come.
 Outcome<PGresult*> Link::next_result() {
   for (int nulls = 0; nulls < 2; ++nulls) {
     while (libpq().PQisBusy(connection_.get()) != 0)
@@ -187,7 +187,7 @@ Outcome<PGresult*> Link::next_result() {
   return broken();
 }
 
-/// Goes on sending while it listens: a server whose answers nobody reads stops reading, too.
+/// Keeps sending while it reads, because a server whose output is not read stops reading too.
 Outcome<void> Link::wait() {
   const Libpq& pq = libpq();
   const int unsent = pq.PQflush(connection_.get());
@@ -205,7 +205,7 @@ Failure Link::failure_of(const PGresult* result) {
   const std::string_view state = error_field(result, PG_DIAG_SQLSTATE);
   if (state.empty()) return broken().error();
   const Errc code = code_of_sqlstate(state);
-  // A primary that became a standby is left for the new one.
+  // If the primary has become a standby, the next connection finds the new primary.
   is_broken_ =
       code == errc::store_io || code == errc::store_read_only || code == errc::store_pooler;
   return {code, name_, std::string(error_field(result, PG_DIAG_MESSAGE_PRIMARY))};

@@ -1,4 +1,4 @@
-// One connection of libpq in pipeline mode, from its start to its first trouble.
+// One libpq connection in pipeline mode. It is not reused after a connection error.
 #pragma once
 
 #include <map>
@@ -17,14 +17,14 @@ namespace daymark::store::internal {
 /// Not thread-safe.
 class Link {
  public:
-  /// Connects to the first host that takes writes. `patience`: the longest silence of the server.
-  /// Errors: errc::store_not_opened.
+  /// Connects to the first host that accepts writes. `patience` is the timeout for the server's
+  /// responses. Errors: errc::store_not_opened.
   [[nodiscard]] static Outcome<Link> connect(const PostgresUrl& url, Millis patience);
 
   /// Sends all statements, then reads all answers. Errors: as Postgres::transact.
   [[nodiscard]] Outcome<std::vector<PostgresRows>> transact(const Pipeline& pipeline);
 
-  /// Whether it is worth another statement; notices a server that has hung up meanwhile.
+  /// Whether the connection can be reused. It detects a server that has disconnected meanwhile.
   [[nodiscard]] bool is_usable();
 
   /// Whether any notification arrived in time. Errors: errc::store_io.
@@ -40,7 +40,7 @@ class Link {
     bool is_sent = false;
   };
 
-  /// For each answer to come: the statement that it prepares, or null where it brings rows.
+  /// For each expected result, the statement that it prepares, or null if it returns rows.
   using Awaited = std::vector<Prepared*>;
 
   Link(PGconn* connection, std::string name, Millis patience)

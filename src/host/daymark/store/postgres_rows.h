@@ -1,4 +1,4 @@
-// What PostgreSQL answered to one statement.
+// The result of one PostgreSQL statement.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +19,7 @@ class PostgresRow final : public Columns {
   [[nodiscard]] bool is_null(int column) const override;
   /// Of a column of type bigint, integer or boolean.
   [[nodiscard]] Result<std::int64_t> integer(int column) const override;
-  /// Of a column of type text or bytea: what people wrote may hold bytes that text can't.
+  /// Reads a column of type text or bytea. User input may contain bytes that text cannot store.
   [[nodiscard]] Result<std::string_view> text(int column) const override;
   [[nodiscard]] Result<ByteView> bytes(int column) const override;
 

@@ -16,8 +16,8 @@
 
 namespace daymark::store::testing {
 
-/// Runs tests/postgres/server.sh in a folder of its own. Made on the main thread: the server ends
-/// with the thread that started it.
+/// Runs tests/postgres/server.sh in its own directory. Create it on the main thread, because the
+/// server exits with the thread that started it.
 class PostgresServer {
  public:
   PostgresServer() {

@@ -3,7 +3,7 @@
 
 namespace daymark::store::internal::type {
 
-inline constexpr unsigned inferred = 0;  ///< of a parameter: what its statement needs
+inline constexpr unsigned inferred = 0;  ///< The server infers the parameter's type.
 inline constexpr unsigned boolean = 16;
 inline constexpr unsigned bytea = 17;
 inline constexpr unsigned bigint = 20;

@@ -46,14 +46,14 @@ Outcome<PostgresUrl> PostgresUrl::parse(std::string text) {
   if (!is_meant(text) || text.contains('\0')) return refuse(errc::store_url, "URL");
   DAYMARK_CHECK(internal::load_libpq());
   const internal::Libpq& pq = internal::libpq();
-  // libpq's reason is not asked for: it quotes the text.
+  // libpq's error message is not used, because it quotes the URL with its password.
   const std::unique_ptr<PQconninfoOption, decltype(pq.PQconninfoFree)> options(
       pq.PQconninfoParse(text.c_str(), nullptr), pq.PQconninfoFree);
   if (!options) return refuse(errc::store_url, "URL");
   const auto value = [&](std::string_view keyword) { return option_value(options.get(), keyword); };
   std::string name = fmt::format("postgres://{}/{}", hosts_with_ports(value("host"), value("port")),
                                  value("dbname"));
-  // An unescaped '@' or '/' in a password makes its rest a host or a database.
+  // After an unescaped '@' or '/', the rest of a password is parsed as a host or database.
   if (name.contains('@')) return refuse(errc::store_url, "URL", "write @ as %40 and / as %2F");
   return PostgresUrl(std::move(text), std::move(name));
 }

@@ -1,4 +1,4 @@
-// Where a PostgreSQL database is, apart from the password that its URL may hold.
+// A PostgreSQL URL, with a printable name that omits its password.
 #pragma once
 
 #include <string>
@@ -12,16 +12,16 @@ namespace daymark::store {
 /// A connection URI of libpq: postgres://user@host1,host2:5433/database?sslmode=verify-full
 class PostgresUrl {
  public:
-  /// Whether the text is meant as one, by its scheme.
+  /// Whether the text begins with a PostgreSQL URL scheme.
   [[nodiscard]] static bool is_meant(std::string_view text);
 
   /// Errors, none of which repeats the text: errc::store_url, errc::store_library.
   [[nodiscard]] static Outcome<PostgresUrl> parse(std::string text);
 
-  /// Hosts, ports and database alone: for messages and files.
+  /// Only the hosts, ports and database, for messages and files.
   [[nodiscard]] const std::string& name() const { return name_; }
 
-  /// As it was given: for libpq alone.
+  /// The full URL, which may contain a password. Pass it only to libpq.
   [[nodiscard]] const std::string& secret_text() const { return text_; }
 
  private:

@@ -1,4 +1,4 @@
-// What a statement is given, in whichever database.
+// The parameters of a statement, for both SQLite and PostgreSQL.
 #pragma once
 
 #include <concepts>

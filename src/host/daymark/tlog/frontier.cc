@@ -30,8 +30,8 @@ std::uint64_t completion_of(unsigned level, std::uint64_t position) {
 }
 
 std::uint64_t completed_nodes(TreeSize size) {
-  // Leaf i completes one node more than i has trailing ones: n leaves complete 2n minus the ones
-  // of n.
+  // Leaf i completes one node plus one for each trailing 1 bit of i, so n leaves complete 2n -
+  // popcount(n) nodes.
   return 2 * size.value - static_cast<std::uint64_t>(std::popcount(size.value));
 }
 

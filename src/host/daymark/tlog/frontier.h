@@ -1,4 +1,4 @@
-// The right edge of a tree: enough to append leaves and to tell the root, however many there are.
+// The right edge of a Merkle tree, which suffices to append leaves and compute the root.
 #pragma once
 
 #include <array>
@@ -23,14 +23,13 @@ class Frontier {
  private:
   TreeKind kind_;
   std::uint64_t size_ = 0;
-  /// edge_[i] is a full subtree of 2^i leaves that waits for its sibling, where bit i of size_ is
-  /// set.
+  /// If bit i of size_ is set, edge_[i] is a full subtree of 2^i leaves that has no sibling yet.
   std::array<Digest, path_max + 1> edge_{};
   std::array<Digest, path_max + 1> completed_{};
 };
 
-/// Where a full subtree of 2^level leaves stands among all nodes in the order in which they are
-/// completed. The subtree at `position` of its level ends with leaf (position + 1) * 2^level - 1.
+/// The index of a full subtree of 2^level leaves, if all nodes are numbered in order of completion.
+/// The subtree at `position` of its level ends with leaf (position + 1) * 2^level - 1.
 [[nodiscard]] std::uint64_t completion_of(unsigned level, std::uint64_t position);
 
 /// How many nodes the leaves of a tree complete.

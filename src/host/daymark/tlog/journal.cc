@@ -13,7 +13,7 @@ namespace {
 
 const std::string journal_folder = "journal";
 constexpr std::size_t name_length = 20;
-/// A segment is read as one file, so that it must not grow without end.
+/// A segment is read into memory whole, so its size is limited.
 constexpr std::uint64_t segment_max = 16UL << 20;
 
 std::string segment_name(std::uint64_t number) {
@@ -42,7 +42,7 @@ void add_number(std::vector<Byte>& out, Unsigned value) {
   out.insert(out.end(), bytes.begin(), bytes.end());
 }
 
-/// A length and as many bytes.
+/// Consumes a length and that many bytes.
 std::optional<ByteView> cut_content(ByteView& rest) {
   const auto length = cut_number<std::uint32_t>(rest);
   if (!length || rest.size() < *length) return std::nullopt;

@@ -1,14 +1,14 @@
-// What a log did since its tiles were last made durable: groups of entries and signed heads, each
-// durable when `add` returns.
+// The log's write-ahead journal. It has the groups of entries and the signed heads since the tiles
+// were last made durable. Each record is durable when `add` returns.
 //
 //   journal/00000000000000000001   a segment: records, one after the other
 //
 //   group = "e" first-index(8) length(4) bundle(length) root(32)   root of the tree with the group
 //   head  = "h" length(4) note(length)
 //
-// A segment takes no record after one that failed, so only its last record can be damaged by a
-// crash, and that one was never acknowledged. A next segment says by its first record which tree it
-// continues; what a segment before it holds beyond that was never acknowledged either.
+// Nothing is appended to a segment after a failed write, so a crash can damage only its last
+// record, which was never acknowledged. The first record of the next segment shows which tree it
+// continues. Anything beyond that in an earlier segment was never acknowledged either.
 #pragma once
 
 #include <cstdint>
@@ -32,8 +32,8 @@ struct JournalRecord {
   std::string_view note;  ///< of a head
 };
 
-/// The records of a segment up to the first that is not whole in form; whether their content is,
-/// its root or signature tells.
+/// Parses a segment up to its first incomplete record. The caller verifies each record's content by
+/// its root or signature.
 [[nodiscard]] std::vector<JournalRecord> parse_journal(ByteView segment);
 
 [[nodiscard]] std::vector<Byte> group_record(LeafIndex first, ByteView bundle, const Digest& root);
@@ -42,15 +42,15 @@ struct JournalRecord {
 /// Writes segments. Not thread-safe.
 class Journal {
  public:
-  /// Paths of the segments on the disk, oldest first; writing goes on in a new one behind them.
+  /// Returns the paths of the existing segments, oldest first. Writing continues in a new segment.
   /// Errors: those of LogDisk::list.
   [[nodiscard]] Outcome<std::vector<std::string>> open(LogDisk& disk);
 
   /// Errors: errc::file_not_written; then a crash may or may not keep the record.
   [[nodiscard]] Outcome<void> add(LogDisk& disk, ByteView record);
 
-  /// Removes every segment. What can't be removed is tried again next time: its records are older
-  /// than the head that made them superfluous.
+  /// Removes every segment. One that cannot be removed is harmless, because its records are older
+  /// than the stored checkpoint, and is tried again next time.
   void clear(LogDisk& disk);
 
   /// Bytes added since the last `clear`.

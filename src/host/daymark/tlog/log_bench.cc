@@ -27,7 +27,7 @@ double seconds_since(SteadyTime start) {
   return std::chrono::duration<double>(steady_now() - start).count();
 }
 
-/// A batch of entries of which no two are alike.
+/// Generates batches of distinct entries.
 class EntrySource {
  public:
   EntrySource(std::size_t batch, std::size_t entry_bytes)
@@ -36,7 +36,7 @@ class EntrySource {
       views_.push_back(ByteView(bytes_).subspan(i * entry_bytes, entry_bytes));
   }
 
-  /// The next batch; the views stay the same, what they show does not.
+  /// Returns the next batch, which overwrites the previous one.
   std::span<const ByteView> next() {
     for (std::size_t i = 0; i < views_.size(); ++i) {
       const auto number = MutableBytes(bytes_).subspan(i * entry_bytes_).first<8>();
@@ -73,7 +73,7 @@ class RawFile {
     path_ = path;
     file_ = ::open(path.c_str(), O_CREAT | O_TRUNC | O_RDWR | O_CLOEXEC, 0600);
     if (file_ < 0) return failure();
-    // Where the file system can't, the limit is a little lower and the comparison still stands.
+    // If this is unsupported, the baseline is a little slower, but the comparison is still valid.
     static_cast<void>(::posix_fallocate(file_, 0, size));
     return ::fsync(file_) == 0 ? Outcome<void>{} : failure();
   }
@@ -93,8 +93,8 @@ class RawFile {
   int file_ = -1;
 };
 
-/// The least that a durable, signed Merkle log does for a batch: no tiles, no bundles, no lock, no
-/// reader.
+/// The baseline: the minimum work of a durable, signed Merkle log, without tiles, bundles, locks or
+/// readers.
 class LimitLog {
  public:
   explicit LimitLog(NoteSigner signer) : signer_(std::move(signer)) {}

@@ -1,4 +1,4 @@
-// How fast a log makes entries durable, beside the least that any signed Merkle log must do.
+// Measures how fast a log makes entries durable, compared with a minimal signed Merkle log.
 #pragma once
 
 #include <functional>
@@ -16,8 +16,8 @@ struct LogBenchOptions {
   std::string folder;             ///< a log and three files are made in it
   std::size_t entry_bytes = 256;  ///< at least 8
   std::size_t batch = 1024;       ///< entries that become durable together
-  int rounds = 5;                 ///< log and limit take turns: what disturbs one disturbs both
-  Millis round = seconds(1);      ///< of each, in each round
+  int rounds = 5;                 ///< log and baseline alternate, so noise affects both
+  Millis round = seconds(1);      ///< the time for each of them per round
 };
 
 /// Entries per second of one thread in one round: durable, hashed into the tree, under a signed
@@ -27,25 +27,25 @@ struct AppendRates {
   double limit = 0;  ///< three preallocated files, leaf and node hashes, one signature, three syncs
 };
 
-/// One element a round. Errors: errc::file_exists where the folder holds a log, those of LogStore,
-/// errc::file_not_written.
+/// Returns one element per round. Errors: errc::file_exists if the directory contains a log, those
+/// of LogStore, errc::file_not_written.
 [[nodiscard]] Outcome<std::vector<AppendRates>> bench_appends(const LogBenchOptions& options,
                                                               const NoteSigner& signer);
 
-/// Asks witnesses: a signed checkpoint with their cosignatures appended.
+/// Returns a signed checkpoint with the witnesses' cosignatures appended.
 using Cosign = std::function<Outcome<std::string>(const LogStore& log, const std::string& head)>;
 
 struct LatencyOptions {
   double entries_per_second = 1000;
   std::size_t entry_bytes = 256;
   Millis duration = seconds(10);
-  Millis group =
-      Millis{20};  ///< at most one group in this time: the longer, the fewer cosignatures
+  Millis group = Millis{20};  ///< the shortest time between groups; longer means fewer cosignatures
 };
 
-/// Milliseconds from an entry's arrival to its inclusion proof under a cosigned, published
-/// checkpoint. Entries arrive evenly, whether the log is ready or not, and go in groups: what
-/// arrived while one group was made public is the next. Errors: those of LogStore and of `cosign`.
+/// Returns the milliseconds from each entry's arrival to its inclusion proof under a cosigned,
+/// published checkpoint. Entries arrive at a constant rate, whether or not the log is ready. Those
+/// that arrive while one group is being published form the next. Errors: those of LogStore and
+/// `cosign`.
 [[nodiscard]] Outcome<std::vector<double>> bench_latency(LogStore& log,
                                                          const LatencyOptions& options,
                                                          const Cosign& cosign);

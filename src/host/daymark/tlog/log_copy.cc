@@ -13,7 +13,7 @@ namespace {
 
 constexpr const char* folded_head = "head.signed";
 
-/// Empty where there is none yet.
+/// The result is empty if there is no checkpoint yet.
 std::vector<Byte> head_in(const std::string& folder) {
   return read_file(folder + "/" + folded_head).value_or(std::vector<Byte>{});
 }
@@ -23,7 +23,8 @@ Outcome<void> copy_head(const std::string& from, const std::string& to, const ch
   return content ? write_file(to + "/" + name, *content) : Outcome<void>{};
 }
 
-/// The published head first, the journal last: it leads to that head. A tile never changes.
+/// Copies the published checkpoint first and the journal last, so that the journal reaches that
+/// checkpoint. Tiles never change.
 Outcome<void> copy_once(const std::string& from, const std::string& to) {
   std::error_code none;
   std::filesystem::remove_all(to + "/journal", none);
@@ -39,7 +40,8 @@ Outcome<void> copy_log(const std::string& from, const std::string& to) {
   constexpr int attempts = 100;
   DAYMARK_CHECK(make_folder(to));
   for (int i = 0; i < attempts; ++i) {
-    // A log removes files only after it has replaced this head: while it stands, all are there.
+    // A log removes files only after replacing this checkpoint, so the copy is complete if it is
+    // unchanged.
     const std::vector<Byte> before = head_in(from);
     DAYMARK_CHECK(copy_once(from, to));
     if (head_in(from) == before) return {};

@@ -1,4 +1,4 @@
-// Copies a log's folder while its log goes on.
+// Copies a log's directory while the log is running.
 #pragma once
 
 #include <string>
@@ -7,9 +7,9 @@
 
 namespace daymark::tlog {
 
-/// `to` opens as a TiledStore then, with every entry that was durable before the call. Errors:
-/// errc::file_not_written, errc::file_not_read where the log folds its journal faster than it can
-/// be copied.
+/// Afterwards, `to` opens as a TiledStore with every entry that was durable before the call.
+/// Errors: errc::file_not_written, errc::file_not_read if the log moves its journal into tiles
+/// faster than it can be copied.
 [[nodiscard]] Outcome<void> copy_log(const std::string& from, const std::string& to);
 
 }  // namespace daymark::tlog

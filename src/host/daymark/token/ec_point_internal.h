@@ -1,4 +1,4 @@
-// What tokens say of an Ed25519 key: its curve and its point.
+// Parses the curve and point attributes of an Ed25519 key on a token.
 #pragma once
 
 #include <optional>

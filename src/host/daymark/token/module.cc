@@ -135,7 +135,7 @@ Outcome<std::optional<std::vector<Byte>>> TokenSession::read(CK_OBJECT_HANDLE ob
   std::vector<Byte> out(attribute_size_max);
   CK_ATTRIBUTE attribute{type, out.data(), out.size()};
   const CK_RV value = calls().C_GetAttributeValue(handle_, object, &attribute, 1);
-  // PKCS#11 2.40 §5.7: these three speak of the attribute; it is then not to be had.
+  // PKCS#11 2.40 §5.7: these three results only mean that the attribute is unavailable.
   const std::array<CK_RV, 3> withheld{CKR_ATTRIBUTE_TYPE_INVALID, CKR_ATTRIBUTE_SENSITIVE,
                                       CKR_BUFFER_TOO_SMALL};
   if (std::ranges::find(withheld, value) != withheld.end()) return std::nullopt;

@@ -13,7 +13,7 @@
 
 namespace daymark::token::internal {
 
-/// Loaded and initialized; finalized at its end.
+/// A loaded and initialized module. The destructor finalizes it.
 class Module {
  public:
   /// Errors: errc::token_module_missing, errc::token_module_wrong, errc::token_failed.
@@ -40,7 +40,7 @@ class Module {
   bool initialized_ = false;
 };
 
-/// The error that a return value stands for; `call` is the function's name. Success is no error.
+/// Converts a return value to an error, unless it means success. `call` is the function's name.
 [[nodiscard]] Outcome<void> check_call(CK_RV value, std::string_view call,
                                        const std::string& subject);
 
@@ -64,14 +64,14 @@ class TokenSession {
   /// Names the token in errors.
   [[nodiscard]] const std::string& name() const { return name_; }
 
-  /// The first two objects that match: whoever wants one asks for the size.
+  /// Returns at most two matching objects, which is enough to tell whether a match is unique.
   [[nodiscard]] Outcome<std::vector<CK_OBJECT_HANDLE>> find(std::vector<CK_ATTRIBUTE> pattern);
 
-  /// An attribute's bytes, at most 512, or none where the object does not show it.
+  /// An attribute's bytes, at most 512, or nothing if the object does not expose it.
   [[nodiscard]] Outcome<std::optional<std::vector<Byte>>> read(CK_OBJECT_HANDLE object,
                                                                CK_ATTRIBUTE_TYPE type);
 
-  /// An attribute that is a number of the machine's own size.
+  /// Reads an attribute of type CK_ULONG.
   [[nodiscard]] Outcome<std::optional<CK_ULONG>> read_number(CK_OBJECT_HANDLE object,
                                                              CK_ATTRIBUTE_TYPE type);
 

@@ -9,7 +9,7 @@
 
 namespace daymark::token {
 
-/// One SoftHSM with its own folder; the tokens in it are made here. One at a time in a process.
+/// A SoftHSM instance in its own directory. A process can have only one at a time.
 class SoftHsm {
  public:
   SoftHsm();

@@ -54,7 +54,8 @@ struct FoundToken {
   CK_FLAGS flags = 0;
 };
 
-/// The one token. A reader whose card does not answer is passed over: another may hold it.
+/// Finds the one matching token. A slot that does not respond is skipped, because another may have
+/// it.
 Outcome<FoundToken> find_token(const Module& module, const TokenUri& uri) {
   DAYMARK_TRY(const std::vector<CK_SLOT_ID> slots, module.slots());
   std::optional<FoundToken> out;
@@ -68,7 +69,7 @@ Outcome<FoundToken> find_token(const Module& module, const TokenUri& uri) {
   return *out;
 }
 
-/// C_Login for `user`; without a PIN the token asks at its own pad, if it has one.
+/// Calls C_Login for `user`. Without a PIN, the token uses its PIN pad, if it has one.
 Outcome<void> log_in(TokenSession& session, CK_USER_TYPE user, CK_FLAGS flags,
                      const std::optional<Pin>& pin) {
   const bool pad = (flags & CKF_PROTECTED_AUTHENTICATION_PATH) != 0;
@@ -87,7 +88,7 @@ CK_ATTRIBUTE attribute_of(CK_ATTRIBUTE_TYPE type, CK_ULONG& value) {
   return {type, &value, sizeof(value)};
 }
 
-/// For templates alone: the module reads what it is given.
+/// Only for search templates, which the module does not modify.
 CK_ATTRIBUTE attribute_of(CK_ATTRIBUTE_TYPE type, std::vector<Byte>& value) {
   return {type, value.data(), value.size()};
 }
@@ -125,7 +126,7 @@ Outcome<CK_OBJECT_HANDLE> find_public(TokenSession& session, CK_OBJECT_HANDLE ke
   return found.front();
 }
 
-/// The point of `object`, where it is one of Ed25519.
+/// The public key of `object`, which must be an Ed25519 key.
 Outcome<crypto::PublicKey> point_of(TokenSession& session, CK_OBJECT_HANDLE object) {
   DAYMARK_TRY(const auto params, session.read(object, CKA_EC_PARAMS));
   DAYMARK_TRY(const auto point, session.read(object, CKA_EC_POINT));
@@ -137,7 +138,7 @@ Outcome<crypto::PublicKey> point_of(TokenSession& session, CK_OBJECT_HANDLE obje
   return *key;
 }
 
-/// Some tokens keep no public object and show the point at the private one.
+/// Some tokens have no public object, and expose the point on the private one.
 Outcome<crypto::PublicKey> public_of(TokenSession& session, CK_OBJECT_HANDLE key) {
   DAYMARK_TRY(const auto own, session.read(key, CKA_EC_POINT));
   if (own && !own->empty()) return point_of(session, key);

@@ -4,9 +4,8 @@
 //   DAYMARK_TRY(const auto signer, token::open_signer(modules, uri, pin));
 //   DAYMARK_TRY(const crypto::Signature signature, signer->sign(message));
 //
-// The module is a library of the token's vendor and runs in this process: it is trusted with what
-// the process may do, and not with what it signs (crypto::Signer verifies every signature). Not
-// safe from several threads.
+// The module is the token vendor's library and runs in this process, with all its privileges. Its
+// signatures are not trusted: crypto::Signer verifies each one. Not thread-safe.
 #pragma once
 
 #include <map>
@@ -27,7 +26,7 @@ class Module;
 /// one module share it; it is finalized when the last of them ends.
 class Modules {
  public:
-  /// Loads and initializes what is not in use yet. Errors: errc::token_module_missing,
+  /// Loads and initializes the module unless it is in use. Errors: errc::token_module_missing,
   /// errc::token_module_wrong, errc::token_failed.
   [[nodiscard]] Outcome<std::shared_ptr<internal::Module>> use(const std::string& path);
 
@@ -35,7 +34,7 @@ class Modules {
   std::map<std::string, std::weak_ptr<internal::Module>> modules_;
 };
 
-/// A PIN in memory, erased at the end.
+/// A PIN in memory, which the destructor erases.
 class Pin {
  public:
   explicit Pin(std::string text) : text_(std::move(text)) {}
@@ -58,15 +57,15 @@ class Pin {
   std::string text_;
 };
 
-/// The PIN out of the URI's pin-source (mode 0600; one newline at its end is dropped), else the one
-/// of the environment, else none. Errors: those of read_secret, errc::token_pin_missing where the
-/// file is empty.
+/// Returns the PIN from the URI's pin-source file (mode 0600, without one trailing newline), or
+/// else the one from the environment, if any. Errors: those of read_secret, errc::token_pin_missing
+/// if the file is empty.
 [[nodiscard]] Outcome<std::optional<Pin>> pin_of(const TokenUri& uri,
                                                  std::optional<std::string> environment);
 
-/// Logs in and finds the one key. A token with a PIN pad of its own asks there where `pin` is none.
+/// Logs in and finds the one matching key. Without `pin`, a token that has a PIN pad uses it.
 /// Errors: those of Modules::use, errc::token_missing, errc::token_ambiguous, errc::token_pin_*,
-/// errc::token_key_*, errc::token_public_missing, errc::token_failed. Signing has
+/// errc::token_key_*, errc::token_public_missing, errc::token_failed. Signing can fail with
 /// errc::token_mechanism, errc::token_failed and errc::signer_wrong.
 [[nodiscard]] Outcome<std::unique_ptr<crypto::Signer>> open_signer(Modules& modules,
                                                                    const TokenUri& uri,

@@ -65,7 +65,7 @@ std::string encode_value(std::string_view value, bool in_query) {
   return out;
 }
 
-/// One "name=value" with its place.
+/// One "name=value" and its offset in the URI.
 struct Attribute {
   std::string_view name;
   std::string_view value;
@@ -92,7 +92,7 @@ Result<std::string> text_value(const Attribute& attribute, std::size_t size_max)
 }
 
 Result<void> take_text(const Attribute& attribute, std::string& out, std::size_t size_max) {
-  // RFC 7512 §2.3: an attribute stands there once.
+  // RFC 7512 §2.3: an attribute must not be repeated.
   if (!out.empty()) return attribute.refused(errc::token_uri_attribute, field::token_attribute);
   DAYMARK_TRY(out, text_value(attribute, size_max));
   return ok();
@@ -197,7 +197,7 @@ class AttributeWriter {
 }  // namespace
 
 bool is_token_uri(std::string_view text) {
-  // RFC 3986 §3.1: schemes have no case.
+  // RFC 3986 §3.1: schemes are case-insensitive.
   return starts_with_ignore_case(text, uri_scheme);
 }
 

@@ -1,10 +1,11 @@
-// Which key on which token: a strict subset of RFC 7512.
+// Parses a strict subset of PKCS#11 URIs (RFC 7512), which name a key on a token.
 //
 //   pkcs11:token=party;object=owner?module-path=/usr/lib/softhsm/libsofthsm2.so&pin-source=/run/pin
 //
-// Path attributes: token, manufacturer, serial, model, object, id, and type=private. Query
-// attributes: module-path and pin-source. All others are refused, for a word that is not understood
-// could have meant another key. A PIN in the URI is refused: command lines are seen by everybody.
+// The path attributes are token, manufacturer, serial, model, object, id and type=private. The
+// query attributes are module-path and pin-source. All others are refused, because ignoring one
+// could select the wrong key. A PIN in the URI is refused, because every user can see command
+// lines.
 #pragma once
 
 #include <string>
@@ -18,7 +19,7 @@ namespace daymark::token {
 
 inline constexpr std::size_t uri_size_max = 2048;
 
-/// What the URI asks for; an empty member asks for nothing.
+/// The parsed URI. An empty field matches anything.
 struct TokenUri {
   std::string token;         ///< label, at most 32 bytes of UTF-8
   std::string manufacturer;  ///< at most 32
@@ -40,7 +41,7 @@ struct TokenUri {
 /// of the attribute that is wrong.
 [[nodiscard]] Result<TokenUri> parse_token_uri(std::string_view text);
 
-/// The URI in one form; parse_token_uri gives the same again.
+/// Prints the canonical form, which parse_token_uri reads back unchanged.
 [[nodiscard]] std::string print_token_uri(const TokenUri& uri);
 
 }  // namespace daymark::token

@@ -30,7 +30,7 @@ struct CellValue {
 struct ColumnUnit {
   Dimension dimension = Dimension::number;
   double factor = 1;  ///< It applies to cells without a unit.
-  /// If it is set, "2,550" has a thousands separator exactly if it would otherwise be less.
+  /// If this is set, the comma in "2,550" is a thousands separator only if 2.550 is below it.
   double usual_min = 0;
 };
 

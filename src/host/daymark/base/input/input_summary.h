@@ -103,7 +103,7 @@ struct InputSummary {
 /// Returns a few lines for a terminal, each with an indent of two spaces and a line feed.
 [[nodiscard]] std::string to_text(const InputSummary& summary, Language language);
 
-/// Returns a JSON object. Commands print it as the member "input".
+/// Returns a JSON object. Commands print it as the field "input".
 [[nodiscard]] std::string to_json(const InputSummary& summary);
 
 }  // namespace daymark

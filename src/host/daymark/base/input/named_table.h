@@ -1,5 +1,6 @@
-// Tables that people made, read by the names of their columns: in any order and letter case, beside
-// others that nobody asked for, below a title. Form and encoding are those of TableReader.
+// Reads hand-made tables by their column names. Columns may be in any order and letter case, other
+// columns are ignored, and a title may precede the header. TableReader defines the format and
+// encoding.
 //
 //   NamedTable table(text, "nodes.csv");
 //   DAYMARK_CHECK(table.open({{"id"}, {"lat", "latitude"}}));
@@ -18,7 +19,7 @@
 
 namespace daymark {
 
-/// A column by all names that it goes by, in small letters; the first is Daymark's.
+/// All accepted names of a column, in lower case. The first is the one that Daymark uses.
 struct Column {
   std::vector<std::string_view> names;
   bool is_needed = true;
@@ -33,16 +34,15 @@ class NamedTable {
   /// errc::csv_malformed with the columns that are missing.
   [[nodiscard]] Outcome<void> open(std::vector<Column> columns);
 
-  /// Goes to the next row that is not blank; false behind the last one. Errors:
-  /// errc::csv_malformed for a row with more or fewer cells than the header, that holds totals, or
-  /// that is not UTF-8.
+  /// Moves to the next row that is not blank, or returns false at the end. Errors:
+  /// errc::csv_malformed for a row that has more or fewer cells than the header, contains totals,
+  /// or is not UTF-8.
   [[nodiscard]] Outcome<bool> next();
 
-  /// Of the row, without the white space around it; empty where the table has no such column.
+  /// The trimmed cell in the current row. It is empty if the table has no such column.
   [[nodiscard]] std::string_view cell(std::size_t column) const;
-  /// As people and their programs write numbers: 1e+05; "1,5" where commas don't stand between
-  /// cells. None for whatever is no finite number.
-  /// `unit` may stand behind it.
+  /// Parses a finite number such as "1e+05", or "1,5" if the separator is not a comma. `unit` may
+  /// follow it. Anything else has no result.
   [[nodiscard]] std::optional<double> number(std::size_t column, std::string_view unit = {}) const;
 
   [[nodiscard]] const std::string& subject() const { return subject_; }

@@ -22,8 +22,8 @@ bool is_table_blank(char c) {
 /// Tools that separate cells with bars do not quote them, so a quote is an ordinary character.
 constexpr char bar = '|';
 
-/// What stands most often outside quotes; spaces where nothing else does. A comma as often as
-/// another is a decimal one.
+/// Returns the most frequent separator outside quotes, or a space if there is none. If a comma ties
+/// with another separator, it is taken to be a decimal mark.
 char separator_of(std::string_view line) {
   constexpr std::array<char, 4> known{';', '\t', bar, ','};
   std::array<std::size_t, known.size()> counts{};
@@ -68,8 +68,8 @@ QuoteScan scan_quotes(std::string_view line, char separator, bool inside) {
   return {inside, has_stray_text};
 }
 
-/// Takes a quoted cell off the front of `rest`, its doubled quotes halved in place; false where it
-/// does not end.
+/// Removes a quoted cell from the front of `rest`, and unescapes its doubled quotes in place.
+/// Returns false if it has no closing quote.
 bool take_quoted(std::span<char>& rest, std::string_view& cell) {
   std::size_t to = 0;
   for (std::size_t at = 1; at < rest.size(); ++at) {
@@ -113,7 +113,7 @@ void drop_spaces(std::span<char>& rest, char separator) {
     rest = rest.subspan(1);
 }
 
-/// None where its quotes do not end.
+/// Returns nothing if a quoted cell has no closing quote.
 std::optional<std::string_view> take_cell(std::span<char>& rest, char separator) {
   if (separator == bar) return take_between_bars(rest);
   if (rest.empty() || rest.front() != '"') return take_plain(rest, separator);

@@ -1,4 +1,4 @@
-// Answers that come compressed.
+// Decompresses HTTP responses.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace daymark::net::internal {
 
-/// The content of one gzip member (RFC 1952) with nothing behind it. Errors:
-/// errc::net_http_malformed, errc::net_answer_too_large beyond `size_max` bytes.
+/// Decompresses one gzip member (RFC 1952) with no trailing data. Errors: errc::net_http_malformed,
+/// errc::net_answer_too_large beyond `size_max` bytes.
 [[nodiscard]] Result<std::string> gunzip(std::string_view packed, std::size_t size_max);
 
 }  // namespace daymark::net::internal

@@ -29,7 +29,8 @@
 
 namespace daymark::net::internal {
 
-/// The client's connection, with blocking calls. They fail with beast::error::timeout after the deadline. Not thread-safe.
+/// The client's connection, with blocking calls. They fail with beast::error::timeout after the
+/// deadline. Not thread-safe.
 class ClientStream {
  public:
   using ErrorCode = boost::system::error_code;

@@ -8,11 +8,11 @@
 #include <fmt/format.h>
 #include <sys/stat.h>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/log.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/http_session_internal.h"
 #include "daymark/net/tls_internal.h"
-#include "daymark/base/error_table.h"
 
 namespace daymark::net {
 
@@ -66,7 +66,9 @@ class RenewedContext {
 
  private:
   RenewedContext(TlsIdentity identity, asio::ssl::context context, std::string version)
-      : identity_(std::move(identity)), context_(std::move(context)), version_(std::move(version)) {}
+      : identity_(std::move(identity)),
+        context_(std::move(context)),
+        version_(std::move(version)) {}
 
   /// Invalid files, such as a new certificate whose key has not arrived yet, are logged once and
   /// not used.

@@ -12,8 +12,8 @@
 #include <boost/beast/http/string_body.hpp>
 #include <fmt/format.h>
 
-#include "daymark/net/http/http_session_internal.h"
 #include "daymark/base/text.h"
+#include "daymark/net/http/http_session_internal.h"
 
 namespace daymark::net::internal {
 

@@ -1,4 +1,4 @@
-// differences: both charters as JSON, laid flat.
+// Compares two charters by flattening their JSON forms.
 #include <map>
 
 #include "daymark/base/json.h"
@@ -11,15 +11,15 @@ namespace {
 
 using Json = nlohmann::json;
 
-/// Path of a member to its value.
+/// Maps the path of each field to its value.
 using FlatCharter = std::map<std::string, std::string>;
 
 std::string joined_path(const std::string& path, const std::string& name) {
   return path.empty() ? name : path + "." + name;
 }
 
-/// "witness north VKEY URL" stands under "witness north", "log NAME+…" under "log NAME" and
-/// "quorum enough" under "quorum".
+/// The line "witness north VKEY URL" has the key "witness north", "log NAME+…" has "log NAME", and
+/// "quorum enough" has "quorum".
 void flatten_line(const std::string& path, const std::string& line, FlatCharter& out) {
   const std::size_t first = line.find(' ');
   const std::size_t rest = first == std::string::npos ? line.size() : first + 1;

@@ -20,7 +20,7 @@ namespace {
 
 using Wrong = std::unexpected<Failure>;
 
-/// The option is named by `change`.
+/// change() fills in the option as the subject.
 Wrong wrong(std::string detail) {
   return refuse(errc::usage_wrong, {}, std::move(detail));
 }
@@ -70,14 +70,14 @@ Outcome<std::int32_t> degrees_e7(const std::string& text, double most) {
   return static_cast<std::int32_t>(std::llround(out * e7));
 }
 
-/// White space in a word of a policy would make other words of it, or other lines.
+/// White space would inject further words or lines into a policy.
 Outcome<void> require_word(const std::string& text) {
   const auto visible = [](char c) { return static_cast<unsigned char>(c) > ' ' && c != 0x7F; };
   if (!text.empty() && std::ranges::all_of(text, visible)) return {};
   return wrong("The value must be one word: " + text);
 }
 
-/// Policies have lines; an option has them between semicolons.
+/// An option separates the lines of a policy with semicolons.
 std::string policy_lines(const std::string& text) {
   std::string out;
   for (const char c : text) {
@@ -115,7 +115,7 @@ auto find_named(std::vector<Item>& items, const std::string& name) {
   return std::ranges::find_if(items, [&](const Item& item) { return name_in(item) == name; });
 }
 
-/// In the place of the one with this name, or behind all.
+/// Replaces the item with the same name, or else appends it.
 template <class Item>
 void put_named(std::vector<Item>& items, Item item) {
   const auto known = find_named(items, name_in(item));
@@ -141,7 +141,7 @@ bool same_bounds(const Bounds& a, const Bounds& b) {
          });
 }
 
-/// Bounds that nobody chose are those of the edition.
+/// Bounds that have the old edition's defaults get those of the new edition.
 Outcome<void> set_edition(const Revision& at, const std::string& value) {
   CharterSpec& spec = at.spec;
   if (value != "2" && value != "3")
@@ -190,7 +190,7 @@ Outcome<void> add_party(const Revision& at, const std::string& value) {
     DAYMARK_TRY(party.spare, at.keys(files.back()));
   }
   const bool known = find_named(at.spec.parties, party.key.name) != at.spec.parties.end();
-  if (known) return wrong("A party with this name exists. Use --key to change its key.");
+  if (known) return wrong("A party with this name exists. Use --party-key to change its key.");
   at.spec.parties.push_back(std::move(party));
   return {};
 }
@@ -206,7 +206,7 @@ Outcome<std::pair<PartySpec*, crypto::PublicKeys>> party_keys(const Revision& at
   return std::pair(&*party, std::move(keys));
 }
 
-/// The party keeps its name, whatever that of the file.
+/// The party keeps its name, whatever name the key file has.
 Outcome<void> set_key(const Revision& at, const std::string& value) {
   DAYMARK_TRY(auto found, party_keys(at, value));
   found.second.name = found.first->key.name;
@@ -348,7 +348,7 @@ Outcome<void> set_silence(const Revision& at, const std::string& value) {
   return {};
 }
 
-/// A day is its first moment.
+/// A date without a time means the start of that day.
 Outcome<void> set_sunset(const Revision& at, const std::string& value) {
   const auto time = from_rfc3339(value.contains('T') ? value : value + "T00:00:00Z");
   if (!time || time->value % 1000 != 0)
@@ -468,7 +468,10 @@ std::span<const ChangeKind> change_kinds() {
 
 Outcome<void> change(CharterSpec& spec, const Change& change, const KeyReader& keys) {
   const auto* const kind = std::ranges::find(kinds, change.kind, &ChangeKind::name);
-  const std::string option = fmt::format("--{}", change.kind);
+  std::string option = fmt::format("--{}", change.kind);
+  // These two options are not named after their kinds.
+  if (change.kind == "key") option = "--party-key";
+  if (change.kind == "trial") option = "--mark-trial";
   if (kind == kinds.end())
     return refuse(errc::usage_wrong, option, "This part of a charter cannot be amended.");
   const Revision at{spec, keys};

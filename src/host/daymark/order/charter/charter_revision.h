@@ -1,12 +1,13 @@
-// The next revision of a charter, for an `amend` order: taken apart, changed as an operator types
-// it, made anew by charter_new, and compared.
+// Makes the next revision of a charter for an `amend` order. It converts the charter back to a
+// specification, applies the operator's changes, rebuilds it with charter_new and lists the
+// differences.
 //
 //   DAYMARK_TRY(CharterSpec spec, next_revision(current));
 //   DAYMARK_CHECK(change(spec, {"bound", "notice=4d"}, keys));
 //   DAYMARK_TRY(const std::vector<Byte> next, charter_new(spec, random));
 //
-// What charter_new had filled in by its rules follows the change: quorums by roles, a majority of
-// the witnesses. What was written by hand stays as it was.
+// Defaults, such as quorums by role and a majority of the witnesses, are recomputed after the
+// changes. Custom values are kept.
 #pragma once
 
 #include <span>
@@ -20,8 +21,8 @@
 
 namespace daymark::order {
 
-/// The same charter with the next number: charter_new gives its bytes again but for that. Errors:
-/// errc::policy_* and errc::note_vkey where log or mirrors can't be read.
+/// Returns a specification from which charter_new reproduces the charter, with the next revision
+/// number. Errors: errc::policy_* and errc::note_vkey if the log or mirror policy cannot be parsed.
 [[nodiscard]] Outcome<CharterSpec> next_revision(const Charter& current);
 
 /// One kind of change: the option that asks for it, what its value looks like, and what it does.
@@ -31,8 +32,8 @@ struct ChangeKind {
   std::string_view help;
 };
 
-/// All kinds, in the sequence in which changes are to be made: an edition and its defaults first,
-/// removals before what takes their place.
+/// All kinds, in the order in which changes must be applied. The edition and its defaults come
+/// first, and removals precede additions.
 [[nodiscard]] std::span<const ChangeKind> change_kinds();
 
 struct Change {
@@ -44,8 +45,8 @@ struct Change {
 /// those of `keys`.
 [[nodiscard]] Outcome<void> change(CharterSpec& spec, const Change& change, const KeyReader& keys);
 
-/// A member that differs between two charters, by its path: "bounds.notice", "parties.maker.key",
-/// "log.witness north". Empty where one has no such member.
+/// A field that differs between two charters, with a path such as "bounds.notice",
+/// "parties.maker.key" or "log.witness north". A value is empty if that charter lacks the field.
 struct CharterDifference {
   std::string member;
   std::string before;

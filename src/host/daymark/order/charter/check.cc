@@ -1,3 +1,6 @@
+// Checks that a charter is fair (PROTOCOL §1.2): no single party, log, witness or mirror can
+// restrict a GPU, and no outage stops one within the notice period. rules_broken() applies all the
+// rules.
 #include "daymark/order/charter/check.h"
 
 #include <algorithm>
@@ -15,81 +18,11 @@
 #include "daymark/order/errors.h"
 #include "daymark/order/order.h"
 
-namespace daymark::order::internal {
-
-namespace {
+namespace daymark::order {
 
 using tlog::MemberSet;
 
-constexpr std::size_t mirrors_least = 2;
-
-/// Parties that sign any kind of order, and the authority: the ones that witnesses watch.
-MemberSet watched(const Charter& charter) {
-  MemberSet out = 0;
-  for (std::size_t number = 1; number <= order_kind_count; ++number) {
-    for (const MemberSet set : minimal_signers(charter, static_cast<OrderKind>(number)))
-      out |= set;
-  }
-  for (std::size_t i = 0; i < charter.party_count; ++i) {
-    if (charter.parties[i].role == Role::authority) out |= MemberSet{1} << i;
-  }
-  return out;
-}
-
-/// Members of a witness policy that a watched party or the log itself controls.
-MemberSet controlled(const Charter& charter, const tlog::Policy& policy,
-                     const tlog::Policy& log_policy) {
-  const MemberSet parties = watched(charter);
-  MemberSet out = 0;
-  for (std::size_t i = 0; i < policy.member_count(); ++i) {
-    const crypto::PublicKey& key = policy.witness_key(i).key;
-    bool held = std::ranges::any_of(log_policy.logs(),
-                                    [&](const tlog::VerifierKey& log) { return log.key == key; });
-    for (std::size_t p = 0; p < charter.party_count; ++p) {
-      const Party& party = charter.parties[p];
-      if ((parties >> p & 1U) == 0) continue;
-      held = held || is_named_after(policy.member_name(i), party.name) || holds_key(party, key);
-    }
-    if (held) out |= MemberSet{1} << i;
-  }
-  return out;
-}
-
-std::optional<tlog::Policy> readable(std::string_view text, std::string_view which, Findings& out) {
-  const auto policy = tlog::Policy::parse(text);
-  if (policy) return *policy;
-  out.push_back({errc::charter_quorum_unreachable,
-                 fmt::format("{}: {}", which, entry_of(policy.error().code).name)});
-  return std::nullopt;
-}
-
-void check_witnesses(const Charter& charter, const tlog::Policy& policy, Findings& out) {
-  if (policy.logs().empty()) out.push_back({errc::charter_quorum_unreachable, "log: -"});
-  const MemberSet held = controlled(charter, policy, policy);
-  if (!policy.met_by(held)) return;
-  out.push_back({errc::charter_no_independent_witness, member_names(policy, held)});
-}
-
-/// PROTOCOL §7: at least two independent mirrors; none of all can be needed, or it had a veto.
-void check_mirrors(const Charter& charter, const tlog::Policy& mirrors,
-                   const tlog::Policy& log_policy, Findings& out) {
-  const MemberSet all = (MemberSet{1} << mirrors.member_count()) - 1;
-  const MemberSet held = controlled(charter, mirrors, log_policy);
-  std::set<std::string_view> operators;
-  for (std::size_t i = 0; i < mirrors.member_count(); ++i) {
-    if ((held >> i & 1U) == 0) operators.insert(operator_of(mirrors.member_name(i)));
-  }
-  if (mirrors.met_by(held) || operators.size() < mirrors_least) {
-    out.push_back({errc::charter_no_independent_mirror, member_names(mirrors, all & ~held)});
-    return;
-  }
-  for (std::size_t i = 0; i < mirrors.member_count(); ++i) {
-    if (mirrors.met_by(all & ~(MemberSet{1} << i))) continue;
-    out.push_back({errc::charter_no_independent_mirror, std::string(mirrors.member_name(i))});
-  }
-}
-
-}  // namespace
+namespace internal {
 
 std::string_view operator_of(std::string_view name) {
   return name.substr(0, name.find('.'));
@@ -112,85 +45,6 @@ std::string member_names(const tlog::Policy& policy, MemberSet members) {
     out += policy.member_name(i);
   }
   return out.empty() ? "none" : out;
-}
-
-void check_log(const Charter& charter, Findings& out) {
-  const auto log = readable(charter.log_policy, "log", out);
-  const auto mirrors = readable(charter.mirror_policy, "mirrors", out);
-  if (log) check_witnesses(charter, *log, out);
-  if (log && mirrors) check_mirrors(charter, *mirrors, *log, out);
-}
-
-// The rules that the second edition adds.
-
-namespace {
-
-using tlog::MemberSet;
-
-std::string signers_or_none(const Charter& charter, MemberSet signers) {
-  return signers == 0 ? "none" : names_of(charter, signers);
-}
-
-/// PROTOCOL §4.4: what was not fetched in one round is fetched in the next before grace ends.
-void check_round(const Bounds& b, Findings& out) {
-  const Millis two = b.renewal + b.renewal;
-  const Millis life = b.licence_longest + b.grace;
-  if (two < life) return;
-  out.push_back({errc::charter_round_missed,
-                 fmt::format("2R = {} >= V+G = {}", to_words(two), to_words(life))});
-}
-
-/// Whoever can suspend can resume: every smallest set of signers fills the other quorum, too.
-void check_resume(const Charter& charter, Findings& out) {
-  const auto resume = quorum_of(charter, OrderKind::resume);
-  if (!resume) return;
-  const auto sets = minimal_signers(charter, OrderKind::suspend);
-  const auto stuck =
-      std::ranges::find_if(sets, [&](MemberSet set) { return !resume->met_by(set); });
-  if (stuck == sets.end()) return;
-  out.push_back(
-      {errc::charter_resume, kind_detail(OrderKind::suspend, signers_or_none(charter, *stuck))});
-}
-
-/// PROTOCOL §2: the owner and one more party release a chip.
-void check_release(const Charter& charter, Findings& out) {
-  MemberSet owner = 0;
-  for (std::size_t i = 0; i < charter.party_count; ++i) {
-    if (charter.parties[i].role == Role::owner) owner |= one_member(i);
-  }
-  for (const MemberSet set : minimal_signers(charter, OrderKind::release)) {
-    if (std::popcount(set) > 1 && (set & owner) != 0) continue;
-    out.push_back(
-        {errc::charter_release, kind_detail(OrderKind::release, signers_or_none(charter, set))});
-  }
-}
-
-/// A charter that ended before its own notice was over could never be renewed.
-void check_sunset(const Charter& charter, UnixMillis from, Findings& out) {
-  const UnixMillis sunset = charter.silence.sunset;
-  if (sunset > from + charter.bounds.notice) return;
-  out.push_back({errc::charter_sunset, to_rfc3339(sunset)});
-}
-
-/// The rules that single parties and helpers could break, each said once.
-void add_broken(const std::vector<Effect>& effects, Findings& out) {
-  for (const Effect& effect : effects) {
-    if (effect.breaks) add_new(*effect.breaks, out);
-  }
-}
-
-}  // namespace
-
-void check_second(const Charter& charter, std::optional<UnixMillis> from, Findings& out) {
-  if (auto broken = too_few_beacons(charter)) out.push_back(*std::move(broken));
-  check_round(charter.bounds, out);
-  check_resume(charter, out);
-  check_release(charter, out);
-  if (from) check_sunset(charter, *from, out);
-  for (const Power& power : charter_powers(charter, from)) {
-    add_broken(power.silent, out);
-    add_broken(power.wrong, out);
-  }
 }
 
 void add_new(CharterFinding finding, Findings& out) {
@@ -217,16 +71,19 @@ std::optional<CharterFinding> too_few_beacons(const Charter& charter) {
   return CharterFinding{errc::charter_beacons, fmt::format("{} < 3f+1 = {}", operators, needed)};
 }
 
-}  // namespace daymark::order::internal
-
-namespace daymark::order {
+}  // namespace internal
 
 namespace {
 
+using internal::add_new;
 using internal::Findings;
+using internal::holds_key;
+using internal::is_named_after;
 using internal::kind_detail;
+using internal::member_names;
 using internal::one_member;
-using tlog::MemberSet;
+using internal::operator_of;
+using internal::too_few_beacons;
 
 /// Kinds without which a charter is a trap: nobody could license, free or amend.
 constexpr std::array<OrderKind, 5> kinds_needed = {
@@ -338,6 +195,147 @@ void check_size(const Charter& charter, Findings& out) {
   out.push_back({errc::charter_amend_size, fmt::format("{} B > {} B", size, order_size_max)});
 }
 
+constexpr std::size_t mirrors_least = 2;
+
+/// Parties that sign any kind of order, and the authority: the ones that witnesses watch.
+MemberSet watched(const Charter& charter) {
+  MemberSet out = 0;
+  for (std::size_t number = 1; number <= order_kind_count; ++number) {
+    for (const MemberSet set : minimal_signers(charter, static_cast<OrderKind>(number)))
+      out |= set;
+  }
+  for (std::size_t i = 0; i < charter.party_count; ++i) {
+    if (charter.parties[i].role == Role::authority) out |= MemberSet{1} << i;
+  }
+  return out;
+}
+
+/// Members of a witness policy that a watched party or the log itself controls.
+MemberSet controlled(const Charter& charter, const tlog::Policy& policy,
+                     const tlog::Policy& log_policy) {
+  const MemberSet parties = watched(charter);
+  MemberSet out = 0;
+  for (std::size_t i = 0; i < policy.member_count(); ++i) {
+    const crypto::PublicKey& key = policy.witness_key(i).key;
+    bool held = std::ranges::any_of(log_policy.logs(),
+                                    [&](const tlog::VerifierKey& log) { return log.key == key; });
+    for (std::size_t p = 0; p < charter.party_count; ++p) {
+      const Party& party = charter.parties[p];
+      if ((parties >> p & 1U) == 0) continue;
+      held = held || is_named_after(policy.member_name(i), party.name) || holds_key(party, key);
+    }
+    if (held) out |= MemberSet{1} << i;
+  }
+  return out;
+}
+
+std::optional<tlog::Policy> readable(std::string_view text, std::string_view which, Findings& out) {
+  const auto policy = tlog::Policy::parse(text);
+  if (policy) return *policy;
+  out.push_back({errc::charter_quorum_unreachable,
+                 fmt::format("{}: {}", which, entry_of(policy.error().code).name)});
+  return std::nullopt;
+}
+
+void check_witnesses(const Charter& charter, const tlog::Policy& policy, Findings& out) {
+  if (policy.logs().empty()) out.push_back({errc::charter_quorum_unreachable, "log: -"});
+  const MemberSet held = controlled(charter, policy, policy);
+  if (!policy.met_by(held)) return;
+  out.push_back({errc::charter_no_independent_witness, member_names(policy, held)});
+}
+
+/// PROTOCOL §7: at least two independent mirrors; none of all can be needed, or it had a veto.
+void check_mirrors(const Charter& charter, const tlog::Policy& mirrors,
+                   const tlog::Policy& log_policy, Findings& out) {
+  const MemberSet all = (MemberSet{1} << mirrors.member_count()) - 1;
+  const MemberSet held = controlled(charter, mirrors, log_policy);
+  std::set<std::string_view> operators;
+  for (std::size_t i = 0; i < mirrors.member_count(); ++i) {
+    if ((held >> i & 1U) == 0) operators.insert(operator_of(mirrors.member_name(i)));
+  }
+  if (mirrors.met_by(held) || operators.size() < mirrors_least) {
+    out.push_back({errc::charter_no_independent_mirror, member_names(mirrors, all & ~held)});
+    return;
+  }
+  for (std::size_t i = 0; i < mirrors.member_count(); ++i) {
+    if (mirrors.met_by(all & ~(MemberSet{1} << i))) continue;
+    out.push_back({errc::charter_no_independent_mirror, std::string(mirrors.member_name(i))});
+  }
+}
+
+/// The rules about the log, its witnesses and its mirrors.
+void check_log(const Charter& charter, Findings& out) {
+  const auto log = readable(charter.log_policy, "log", out);
+  const auto mirrors = readable(charter.mirror_policy, "mirrors", out);
+  if (log) check_witnesses(charter, *log, out);
+  if (log && mirrors) check_mirrors(charter, *mirrors, *log, out);
+}
+
+std::string signers_or_none(const Charter& charter, MemberSet signers) {
+  return signers == 0 ? "none" : names_of(charter, signers);
+}
+
+/// PROTOCOL §4.4: what was not fetched in one round is fetched in the next before grace ends.
+void check_round(const Bounds& b, Findings& out) {
+  const Millis two = b.renewal + b.renewal;
+  const Millis life = b.licence_longest + b.grace;
+  if (two < life) return;
+  out.push_back({errc::charter_round_missed,
+                 fmt::format("2R = {} >= V+G = {}", to_words(two), to_words(life))});
+}
+
+/// Whoever can suspend can resume: every smallest set of signers fills the other quorum, too.
+void check_resume(const Charter& charter, Findings& out) {
+  const auto resume = quorum_of(charter, OrderKind::resume);
+  if (!resume) return;
+  const auto sets = minimal_signers(charter, OrderKind::suspend);
+  const auto stuck =
+      std::ranges::find_if(sets, [&](MemberSet set) { return !resume->met_by(set); });
+  if (stuck == sets.end()) return;
+  out.push_back(
+      {errc::charter_resume, kind_detail(OrderKind::suspend, signers_or_none(charter, *stuck))});
+}
+
+/// PROTOCOL §2: the owner and one more party release a chip.
+void check_release(const Charter& charter, Findings& out) {
+  MemberSet owner = 0;
+  for (std::size_t i = 0; i < charter.party_count; ++i) {
+    if (charter.parties[i].role == Role::owner) owner |= one_member(i);
+  }
+  for (const MemberSet set : minimal_signers(charter, OrderKind::release)) {
+    if (std::popcount(set) > 1 && (set & owner) != 0) continue;
+    out.push_back(
+        {errc::charter_release, kind_detail(OrderKind::release, signers_or_none(charter, set))});
+  }
+}
+
+/// A charter that ended before its own notice was over could never be renewed.
+void check_sunset(const Charter& charter, UnixMillis from, Findings& out) {
+  const UnixMillis sunset = charter.silence.sunset;
+  if (sunset > from + charter.bounds.notice) return;
+  out.push_back({errc::charter_sunset, to_rfc3339(sunset)});
+}
+
+/// The rules that single parties and helpers could break, each said once.
+void add_broken(const std::vector<Effect>& effects, Findings& out) {
+  for (const Effect& effect : effects) {
+    if (effect.breaks) add_new(*effect.breaks, out);
+  }
+}
+
+/// The rules that the second edition adds to those of the first.
+void check_second(const Charter& charter, std::optional<UnixMillis> from, Findings& out) {
+  if (auto broken = too_few_beacons(charter)) out.push_back(*std::move(broken));
+  check_round(charter.bounds, out);
+  check_resume(charter, out);
+  check_release(charter, out);
+  if (from) check_sunset(charter, *from, out);
+  for (const Power& power : charter_powers(charter, from)) {
+    add_broken(power.silent, out);
+    add_broken(power.wrong, out);
+  }
+}
+
 /// The rules of one edition, whatever the charter's own.
 Findings rules_broken(const Charter& charter, Edition edition, std::optional<UnixMillis> from) {
   Findings out;
@@ -348,11 +346,11 @@ Findings rules_broken(const Charter& charter, Edition edition, std::optional<Uni
       out.push_back({errc::charter_sunset, to_rfc3339(charter.silence.sunset)});
     return out;
   }
-  internal::check_log(charter, out);
+  check_log(charter, out);
   check_notice(charter.bounds, out);
   if (edition == Edition::first) check_beacons(charter, out);
   check_size(charter, out);
-  if (edition >= Edition::second) internal::check_second(charter, from, out);
+  if (edition >= Edition::second) check_second(charter, from, out);
   return out;
 }
 

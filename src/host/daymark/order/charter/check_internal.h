@@ -12,12 +12,6 @@ namespace daymark::order::internal {
 
 using Findings = std::vector<CharterFinding>;
 
-/// The rules about log, witnesses and mirrors.
-void check_log(const Charter& charter, Findings& out);
-
-/// What the second edition adds to the rules of the first.
-void check_second(const Charter& charter, std::optional<UnixMillis> from, Findings& out);
-
 /// Adds a finding that is not there yet.
 void add_new(CharterFinding finding, Findings& out);
 

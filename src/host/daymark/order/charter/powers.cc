@@ -21,7 +21,7 @@ using tlog::MemberSet;
 
 constexpr Millis silence_played = days(30);
 
-/// Whoever fails as one, with all that it runs.
+/// A party or operator, with all the servers that would fail together with it.
 struct Actor {
   std::string who;
   std::string_view role;    ///< of a party
@@ -29,11 +29,11 @@ struct Actor {
   MemberSet logs = 0;       ///< log i of the log policy
   MemberSet witnesses = 0;  ///< member i of the log policy
   MemberSet mirrors = 0;    ///< member i of the mirror policy
-  /// Of beacons.
+  /// The beacon operators that it controls.
   std::set<std::string_view> operators = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Finds out who runs what.
+/// Groups a charter's parties and servers into actors.
 class Cast {
  public:
   Cast(const Charter& charter, const tlog::Policy* log, const tlog::Policy* mirrors)
@@ -71,7 +71,8 @@ class Cast {
     }
   }
 
-  /// The party that the name or the key says, the log with this key, or an operator of this name.
+  /// Finds the actor that runs a server: the party that matches its name or key, the log with the
+  /// same key, or else an operator with this name.
   Actor& run_by(std::string_view name, std::string_view group, const crypto::PublicKey& key) {
     Actor* found = nullptr;
     for (std::size_t i = 0; i < charter_.party_count; ++i) {
@@ -103,7 +104,7 @@ class Cast {
   std::vector<Actor> actors_;
 };
 
-/// A policy, and whether it can be filled at all.
+/// A quorum policy, and whether it can be met at all.
 struct Quorum {
   std::optional<tlog::Policy> policy;
   MemberSet all = 0;
@@ -112,7 +113,7 @@ struct Quorum {
     if (read && read->met_by(all)) policy = *read;
   }
 
-  /// Whether only `absent` keep it from being filled.
+  /// Whether the quorum can be met with `absent`, but not without them.
   [[nodiscard]] bool fails_without(MemberSet absent) const {
     return policy && !policy->met_by(all & ~absent);
   }
@@ -125,7 +126,7 @@ Quorum members_of(std::string_view text) {
   return {read, read ? read->member_count() : 0};
 }
 
-/// The charter with everybody at work, from which one at a time is taken away.
+/// Works out what happens if one actor fails while all others work.
 class Play {
  public:
   Play(const Charter& charter, std::optional<UnixMillis> from)
@@ -161,7 +162,7 @@ class Play {
     return {quorum_of(charter_, kind), charter_.party_count};
   }
 
-  /// The only party whose office is to issue licences.
+  /// Whether it is the only party with the role of authority.
   [[nodiscard]] bool is_only_authority(const Actor& actor) const {
     MemberSet authorities = 0;
     for (std::size_t i = 0; i < charter_.party_count; ++i) {
@@ -170,8 +171,9 @@ class Play {
     return authorities != 0 && authorities == actor.parties;
   }
 
-  /// Grace is over for the first chips after the slack (PROTOCOL §4.4). One that stands alone is
-  /// excused for its silence, but not for a stop before the notice.
+  /// Licences cannot be renewed, so the first GPUs' grace runs out (PROTOCOL §4.4). A charter may
+  /// depend on a single authority or log, but even then must not stop a GPU within the notice
+  /// period.
   [[nodiscard]] Effect ends_licences(Plight plight, bool stands_alone, std::string detail) const {
     const Bounds& b = charter_.bounds;
     const Millis slack = b.licence_longest - b.renewal + b.grace;
@@ -210,7 +212,7 @@ class Play {
     return out;
   }
 
-  /// A month in which nobody can renew the charter, shortly before it ends.
+  /// The effect of a month in which the charter cannot be renewed, shortly before it ends.
   void add_sunset(std::vector<Effect>& out) const {
     if (!from_) return;
     const auto keeps_charter = [](const Effect& effect) {
@@ -225,7 +227,8 @@ class Play {
          .breaks = CharterFinding{errc::charter_sunset, to_rfc3339(charter_.silence.sunset)}});
   }
 
-  /// What the charter's f or its number of operators breaks, or else this one's share of them.
+  /// The rule that the charter's f or its number of operators breaks, or else the one that this
+  /// actor's share of the operators breaks.
   [[nodiscard]] CharterFinding beacon_rule(const Actor& actor) const {
     if (auto broken = internal::too_few_beacons(charter_)) return *std::move(broken);
     return {errc::charter_beacons,
@@ -241,7 +244,7 @@ class Play {
         {.plight = Plight::untimed, .after = charter_.bounds.grace, .breaks = beacon_rule(actor)});
   }
 
-  /// What one signature does by itself.
+  /// What the actor's signature can do by itself.
   [[nodiscard]] std::optional<Effect> signed_alone(OrderKind kind, const Actor& actor) const {
     const Quorum needed = quorum(kind);
     if (actor.parties == 0 || !needed.filled_by(actor.parties)) return std::nullopt;

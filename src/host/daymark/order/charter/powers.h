@@ -1,10 +1,9 @@
-// What each party and each helper of a charter could do alone, and after how long at the earliest
-// (PROTOCOL §1.2).
+// What each party and server operator of a charter could do alone, and how soon (PROTOCOL §1.2).
 //
-// A small model: whoever fails is taken out of all quorums that it is part of. What then can't be
-// done any more, and what its signature does by itself, has dates that follow from the bounds. Who
-// runs several things (check.h) fails with all of them, and of the operators of beacons f fail
-// together. The checker's findings about single parties are those of this model.
+// The model removes one actor from all its quorums, and lists what then becomes impossible and what
+// that actor's signature can do alone. The delays follow from the charter's bounds. All servers of
+// one operator (check.h) fail together, and so do f beacon operators. The checker's findings about
+// single parties come from this model.
 #pragma once
 
 #include <optional>
@@ -16,16 +15,16 @@
 
 namespace daymark::order {
 
-/// What an honest chip or its fleet meets. Those up to `false_time` take something away.
+/// What can happen to an honest GPU or its fleet. The values up to `false_time` are harmful.
 enum class Plight : std::uint8_t {
-  unlicensed,  ///< nobody else can license: grace is over V-R+G after the last round, at worst
+  unlicensed,  ///< nobody else can issue licences, so grace ends V-R+G after the last renewal
   unlogged,    ///< nothing enters the log, licences included
-  untimed,     ///< too few operators of beacons answer: a chip that restarts has its grace alone
+  untimed,     ///< too few beacon operators respond, so a restarted GPU has only its grace
   sunset,      ///< the charter can't be renewed in time, and every chip is released
-  restricted,  ///< one signature fills the quorum of a restriction
-  released,    ///< one signature fills the quorum of a release
-  false_time,  ///< the chips' time is what it says: restrictions begin at once
-  unmirrored,  ///< no order but licences can bind
+  restricted,  ///< one signature meets the quorum of a restriction
+  released,    ///< one signature meets the quorum of a release
+  false_time,  ///< it controls the GPUs' time, so restrictions begin at once
+  unmirrored,  ///< only licences can take effect
   unamended,   ///< the charter stays as it is
   narrowed,    ///< its licences may permit less, after their notice
   resumed,     ///< it ends suspensions
@@ -36,25 +35,25 @@ enum class Plight : std::uint8_t {
 
 struct Effect {
   Plight plight = Plight::unamended;
-  /// The earliest time after which it happens; none where nothing stops or begins.
+  /// The shortest time until it happens. It is empty if nothing stops or begins.
   std::optional<Millis> after = {};   // NOLINT(readability-redundant-member-init)
   OrderKind kind = OrderKind::amend;  ///< of `restricted`
   /// The rule of the second edition that forbids it.
   std::optional<CharterFinding> breaks = {};  // NOLINT(readability-redundant-member-init)
-  bool stands_alone = false;  ///< silence of the one authority or log there is: named, not refused
+  bool stands_alone = false;  ///< an outage of the only authority or log, which is allowed
 };
 
-/// What one of them could do.
+/// What one party or operator could do alone.
 struct Power {
   std::string who;                     ///< party, operator, or the name of a log's key
   std::vector<std::string_view> does;  ///< "owner", "authority", "log", "witness", "mirror", …
-  std::vector<Effect> silent;          ///< while it is silent for a month
-  std::vector<Effect> wrong;           ///< besides, by what it signs or says
+  std::vector<Effect> silent;          ///< the effects of a month's outage
+  std::vector<Effect> wrong;           ///< the effects of what it signs or reports
 };
 
-/// One row for each party, log, witness, mirror and operator of beacons, in this order. What can't
-/// be done with everybody's help is nobody's power: the checker says it. `from`: when the charter
-/// begins to hold; without it the sunset is not looked at.
+/// One row for each party, log, witness, mirror and beacon operator, in this order. A quorum that
+/// cannot be met at all is left to the checker. `from` is when the charter takes effect. Without
+/// it, the sunset is not checked.
 [[nodiscard]] std::vector<Power> charter_powers(const Charter& charter,
                                                 std::optional<UnixMillis> from = std::nullopt);
 

@@ -45,7 +45,7 @@ const PlightWords& words_of(Plight plight) {
   return plight_words.at(static_cast<std::size_t>(plight));
 }
 
-/// "regulator-a (regulator, witness)"; a name that says it already stands alone.
+/// Returns "regulator-a (regulator, witness)", or only the name if it equals the role.
 std::string title_of(const Power& power, Language language) {
   std::string deeds;
   for (const std::string_view deed : power.does) {
