@@ -2,10 +2,16 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/history.h"
-#include "daymark/bundle/phrases_internal.h"
 #include "daymark/bundle/verify.h"
+
+namespace daymark::bundle::phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/bundle/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace daymark::bundle::phrase
 
 namespace daymark::bundle {
 

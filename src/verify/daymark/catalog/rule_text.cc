@@ -1,12 +1,15 @@
+// Prints the verdicts of export rules and of licence requests, as text and as JSON.
+#include <algorithm>
+
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/catalog/figure_text_internal.h"
+#include "daymark/catalog/licence_request.h"
 #include "daymark/catalog/phrasebook.h"
 #include "daymark/catalog/phrases_internal.h"
 #include "daymark/catalog/rule_judge.h"
-#include "daymark/catalog/rule_text_internal.h"
 
 namespace daymark::catalog {
 
@@ -50,19 +53,6 @@ std::string ground_text(const RuleFinding& finding, const Phrasebook& say) {
              rule.line, say.translate(finding.arithmetic));
 }
 
-std::string grounds_text(const ChipStandings& one, Language language) {
-  const Phrasebook say = catalog_phrases(language);
-  const ChipMeasures measures = measure(*one.chip);
-  std::string out = say(phrase::chip_measures, say.find(one.chip->name),
-                        measured_text(measures, ChipMetric::tpp, "", say),
-                        measured_text(measures, ChipMetric::density, "", say),
-                        measured_text(measures, ChipMetric::memory, " GB/s", say),
-                        measured_text(measures, ChipMetric::link, " GB/s", say));
-  for (const RuleVerdict& verdict : one.verdicts)
-    out += verdict_text(verdict, language);
-  return out;
-}
-
 nlohmann::ordered_json ground_json(const RuleFinding& finding) {
   nlohmann::ordered_json out;
   out["rule_set"] = finding.rule->set;
@@ -75,18 +65,7 @@ nlohmann::ordered_json ground_json(const RuleFinding& finding) {
   return out;
 }
 
-}  // namespace
-
-std::string_view word_of(Standing standing) {
-  switch (standing) {
-    case Standing::free: return "free";
-    case Standing::case_by_case: return "case by case";
-    case Standing::controlled: return "controlled";
-    case Standing::undecided: break;
-  }
-  return "undecided";
-}
-
+/// {"on","standing","needs_export_licence","grounds":[…]}
 nlohmann::ordered_json verdict_json(const RuleVerdict& verdict) {
   nlohmann::ordered_json out;
   out["on"] = verdict.day;
@@ -101,7 +80,8 @@ nlohmann::ordered_json verdict_json(const RuleVerdict& verdict) {
   return out;
 }
 
-std::string verdict_text(const RuleVerdict& verdict, Language language) {
+/// The day with the standing, and a line for each ground.
+std::string verdict_text(const RuleVerdict& verdict, Language language = Language::english) {
   const Phrasebook say = catalog_phrases(language);
   std::string out =
       fmt::format("  {}  {}\n", verdict.day, std::string(say.find(word_of(verdict.standing))));
@@ -109,6 +89,54 @@ std::string verdict_text(const RuleVerdict& verdict, Language language) {
   for (const RuleFinding& finding : verdict.grounds())
     out += ground_text(finding, say);
   return out;
+}
+
+std::string grounds_text(const ChipStandings& one, Language language) {
+  const Phrasebook say = catalog_phrases(language);
+  const ChipMeasures measures = measure(*one.chip);
+  std::string out = say(phrase::chip_measures, say.find(one.chip->name),
+                        measured_text(measures, ChipMetric::tpp, "", say),
+                        measured_text(measures, ChipMetric::density, "", say),
+                        measured_text(measures, ChipMetric::memory, " GB/s", say),
+                        measured_text(measures, ChipMetric::link, " GB/s", say));
+  for (const RuleVerdict& verdict : one.verdicts)
+    out += verdict_text(verdict, language);
+  return out;
+}
+
+/// Operations have more digits than anybody reads.
+std::string amount_text(const Figure& figure) {
+  constexpr double widest = 1e9;
+  return figure && *figure >= widest ? fmt::format("{:.4g}", *figure) : short_text(figure);
+}
+
+std::string limit_text(const LimitCheck& check) {
+  const bool is_over = check.asked && *check.asked > check.limit;
+  const std::string of = check.arithmetic.empty() ? "" : " = " + check.arithmetic;
+  return fmt::format("{}: {}{} {} {}", check.what, amount_text(check.asked), of,
+                     is_over ? ">" : "<=", amount_text(check.limit));
+}
+
+nlohmann::ordered_json limit_json(const LimitCheck& check) {
+  nlohmann::ordered_json out;
+  out["name"] = check.name;
+  out["limit"] = rounded_json(check.limit);
+  out["asked"] = rounded_json(check.asked);
+  out["arithmetic"] = check.arithmetic;
+  out["verdict"] = word_of(check.inside);
+  return out;
+}
+
+}  // namespace
+
+std::string_view word_of(Standing standing) {
+  switch (standing) {
+    case Standing::free: return "free";
+    case Standing::case_by_case: return "case by case";
+    case Standing::controlled: return "controlled";
+    case Standing::undecided: break;
+  }
+  return "undecided";
 }
 
 std::string to_text(std::span<const ChipStandings> chips, Language language) {
@@ -132,6 +160,41 @@ std::string to_json(const ChipStandings& chip) {
   out["standings"] = nlohmann::ordered_json::array();
   for (const RuleVerdict& verdict : chip.verdicts)
     out["standings"].push_back(verdict_json(verdict));
+  return print_json(out, 2);
+}
+
+std::string_view word_of(Inside inside) {
+  if (inside == Inside::undecided) return "undecided";
+  return inside == Inside::yes ? "inside" : "outside";
+}
+
+std::string to_text(const LicenceRequest& request, const LicenceVerdict& verdict) {
+  const std::string hours =
+      request.hours ? fmt::format(" for {} hours", short_number(*request.hours)) : "";
+  const bool is_over =
+      std::ranges::find(verdict.limits, Inside::no, &LimitCheck::inside) != verdict.limits.end();
+  const bool needs_licence = !is_over && verdict.rules.needs_licence() == Holds::yes;
+  std::string out = fmt::format("{}: {} x {}{}\n",
+                                needs_licence ? "needs an export licence" : word_of(verdict.inside),
+                                request.chips, request.chip->name, hours);
+  TextTable limits({{Align::left, 10}}, {.indent = 2, .gap = 1});
+  for (const LimitCheck& check : verdict.limits)
+    limits.add_row({std::string(word_of(check.inside)), limit_text(check)});
+  out += limits.str();
+  if (verdict.limits.empty()) out += "  no licence limit was given\n";
+  return out + "export rules on that date:\n" + verdict_text(verdict.rules);
+}
+
+std::string to_json(const LicenceRequest& request, const LicenceVerdict& verdict) {
+  nlohmann::ordered_json out;
+  out["verdict"] = word_of(verdict.inside);
+  out["chip"] = request.chip->id;
+  out["chips"] = request.chips;
+  out["hours"] = rounded_json(request.hours);
+  out["limits"] = nlohmann::ordered_json::array();
+  for (const LimitCheck& check : verdict.limits)
+    out["limits"].push_back(limit_json(check));
+  out["rules"] = verdict_json(verdict.rules);
   return print_json(out, 2);
 }
 

@@ -2,25 +2,24 @@ daymark_library(evidence
   SOURCES
     basis.cc device_history.cc basis_text.cc evidence_file.cc evidence_json.cc evidence_text.cc explain.cc host_identity.cc input_files.cc json_tree.cc policy.cc
     question.cc verdict.cc verify.cc
-    governor/governor_eat.cc governor/governor_explain.cc governor/governor_submodules.cc governor/governor_verdict.cc
-    models/certificate_log.cc models/log_body.cc models/log_entry.cc models/model_bundle.cc
+    governor/governor_eat.cc governor/governor_explain.cc governor/governor_verdict.cc
+    models/certificate_log.cc models/log_entry.cc models/model_bundle.cc
     models/model_certificate.cc models/model_files.cc models/model_hash.cc models/model_ignored.cc
     models/model_material.cc models/model_proof.cc models/model_signing.cc models/model_verdict.cc
-    models/model_verification.cc models/timestamp_token.cc models/trusted_root.cc
-    nvidia/allowed.cc nvidia/appraisal.cc nvidia/chain.cc nvidia/comparison.cc nvidia/device_corim.cc
-    nvidia/device_identity.cc nvidia/device_words.cc nvidia/known_parts.cc nvidia/manifest.cc
-    nvidia/nvidia.cc nvidia/nvidia_root.cc nvidia/opaque_data.cc nvidia/part_values.cc
-    nvidia/reference.cc nvidia/report_words.cc nvidia/rim.cc nvidia/rim_root.cc nvidia/rim_signature.cc
+    models/model_verification.cc models/timestamp_token.cc models/trusted_root.cc nvidia/appraisal.cc nvidia/chain.cc nvidia/comparison.cc nvidia/device_corim.cc
+    nvidia/device_identity.cc nvidia/device_words.cc nvidia/manifest.cc
+    nvidia/nvidia.cc nvidia/nvidia_root.cc nvidia/part_values.cc
+    nvidia/reference.cc nvidia/report_words.cc nvidia/rim.cc nvidia/rim_root.cc
     nvidia/rim_verifier.cc nvidia/signed_message.cc nvidia/spdm_record.cc nvidia/spdm_report.cc nvidia/xml.cc
     pki/base64url.cc pki/certificate.cc pki/certificate_store.cc pki/der.cc pki/ecdsa.cc pki/maker_certificate.cc
     pki/ocsp.cc pki/pem.cc pki/public_key.cc pki/revocation.cc
     tokens/cbor_tree.cc tokens/corim.cc tokens/corim_signed.cc tokens/cose_key.cc tokens/cose_message.cc
     tokens/ear.cc tokens/ear_json.cc tokens/ear_reader.cc tokens/eat_claims.cc tokens/eat_json.cc
-    tokens/eat_psa.cc tokens/jwt.cc tokens/key_choice.cc tokens/key_set.cc tokens/nras.cc tokens/numeric_date.cc tokens/psa_reference.cc
+    tokens/eat_psa.cc tokens/jwt.cc tokens/key_choice.cc tokens/key_set.cc tokens/nras.cc tokens/numeric_date.cc
     tokens/submodules.cc tokens/token_explain.cc tokens/token_text.cc tokens/token_verdict.cc
-    tpm/ek_certificate.cc tpm/pcr_text.cc tpm/pcr_values.cc tpm/tpm_activation.cc tpm/tpm_activation_verdict.cc tpm/tpm_attest.cc tpm/tpm_binding.cc
+    tpm/ek_certificate.cc tpm/pcr_values.cc tpm/tpm_activation.cc tpm/tpm_activation_verdict.cc tpm/tpm_attest.cc tpm/tpm_binding.cc
     tpm/tpm_credential.cc tpm/tpm_event_log.cc tpm/tpm_explain.cc tpm/tpm_hash.cc
-    tpm/tpm_key.cc tpm/tpm_policy.cc tpm/tpm_public.cc tpm/tpm_quote.cc tpm/tpm_quote_file.cc tpm/tpm_signature.cc tpm/tpm_statement.cc
+    tpm/tpm_key.cc tpm/tpm_policy.cc tpm/tpm_public.cc tpm/tpm_quote.cc tpm/tpm_quote_file.cc tpm/tpm_statement.cc
     tpm/tpm_structures.cc tpm/tpm_verdict.cc
   TESTS
     basis_test.cc device_history_test.cc evidence_file_test.cc host_identity_test.cc input_files_test.cc vectors_test.cc verify_test.cc

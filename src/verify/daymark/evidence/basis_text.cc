@@ -4,9 +4,15 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/basis.h"
-#include "daymark/evidence/phrases_internal.h"
+
+namespace daymark::evidence::phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/evidence/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace daymark::evidence::phrase
 
 namespace daymark::evidence {
 

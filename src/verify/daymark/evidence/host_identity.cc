@@ -74,12 +74,11 @@ Result<ReportedDevice> read_device(const json& object) {
 }
 
 Result<std::vector<ReportedDevice>> read_devices(const json& object) {
-  const auto found = object.find("devices");
-  const bool good = found != object.end() && found->is_array() && found->size() <= host_devices_max;
-  if (!good) return bad_host();
+  const json& devices = json_field(object, "devices");
+  if (!devices.is_array() || devices.size() > host_devices_max) return bad_host();
   std::vector<ReportedDevice> out;
-  out.reserve(found->size());
-  for (const json& one : *found) {
+  out.reserve(devices.size());
+  for (const json& one : devices) {
     auto device = read_device(one);
     const bool twice =
         device && std::ranges::find(out, device->uuid, &ReportedDevice::uuid) != out.end();

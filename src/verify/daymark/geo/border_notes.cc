@@ -1,10 +1,9 @@
-#include "daymark/geo/border_notes.h"
-
 #include <filesystem>
 
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
 #include "daymark/base/text.h"
+#include "daymark/geo/margin.h"
 
 namespace daymark::geo {
 

@@ -69,14 +69,10 @@ std::string_view conclusion_of(const CompiledFence& fence) {
          "operators lie than it allows for\n";
 }
 
-std::string dump(const FenceJson& json) {
-  return print_json(json, 2);
-}
-
 }  // namespace
 
 std::string terms_of(const CompiledFence& fence, const FenceTask& task) {
-  return fence.holds() ? dump(fence_json(fence, task)) : "null";
+  return fence.holds() ? print_json(fence_json(fence, task), 2) : "null";
 }
 
 std::string to_json(const CompiledFence& fence, const FenceTask& task) {
@@ -101,7 +97,7 @@ std::string to_json(const CompiledFence& fence, const FenceTask& task) {
   out["cannot_prove"] =
       "where a GPU is if its key was copied, or that no more than the stated number of operators "
       "lied";
-  return dump(out);
+  return print_json(out, 2);
 }
 
 std::string to_text(const CompiledFence& fence, const FenceTask& task) {
@@ -153,7 +149,7 @@ std::string to_json(const FencePlan& plan, const FenceTask& task) {
                             {"cost", two_digits(site.cost)}});
   }
   out["cost"] = two_digits(plan.cost);
-  return dump(out);
+  return print_json(out, 2);
 }
 
 std::string to_text(const FencePlan& plan, const FenceTask& task) {
@@ -175,8 +171,7 @@ std::string to_text(const FencePlan& plan, const FenceTask& task) {
       })) {
     out +=
         "Some sites lack beacons, and this plan has none for them. `daymark order fence compile` "
-        "says "
-        "what round trip they need.\n";
+"says what round trip they need.\n";
   }
   return out;
 }

@@ -3,18 +3,44 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <cstddef>
+#include <string_view>
 #include <utility>
 
 #include <fmt/format.h>
 
+#include "daymark/base/error_table.h"
+#include "daymark/geo/region.h"
 #include "daymark/report/contour.h"
 #include "daymark/report/map_view_internal.h"
-#include "daymark/report/map_words_internal.h"
+#include "daymark/report/phrases_internal.h"
 #include "daymark/report/svg.h"
 
 namespace daymark::report {
 
 namespace {
+
+enum class MapWord { allowed, zone, not_zone, disc, other_disc, landmark, estimate, declared };
+
+constexpr std::array words{
+    phrase::feasible_region, phrase::zone_being_checked, phrase::country_ruled_out,
+    phrase::decisive_bound,  phrase::other_bound,        phrase::landmark_round_trip_time,
+    phrase::best_estimate,   phrase::declared_location,
+};
+
+constexpr std::array verdicts{
+    phrase::inside,
+    phrase::outside,
+    phrase::undecided,
+};
+
+std::string_view word_of(MapWord word, Language language) {
+  return words[static_cast<std::size_t>(word)].in(language);
+}
+
+std::string_view word_of(geo::Verdict verdict, Language language) {
+  return verdicts[static_cast<std::size_t>(verdict)].in(language);
+}
 
 constexpr std::size_t circle_points = 180;
 constexpr std::size_t most_labels = 12;

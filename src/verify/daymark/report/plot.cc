@@ -23,9 +23,6 @@ constexpr double nearest_dots = 10;  ///< This leaves the calculated line visibl
 constexpr double nearest_corners = 0.3;
 constexpr double dot_radius = 3;
 
-constexpr std::string_view axis_stroke = R"(stroke="#64748b")";
-constexpr std::string_view grid_stroke = R"(stroke="#e2e8f0")";
-
 std::vector<double> values_of(const Plot& plot, double PlotPoint::* axis) {
   std::vector<double> out;
   for (const PlotLine& line : plot.lines)
@@ -81,11 +78,12 @@ class PlotPainter {
     double widest = 0;
     for (const PlotTick& tick : y_.ticks())
       widest = std::max(widest, text_width(tick.label, plot_font));
-    left_ = plot_margin + widest + 8;
-    top_ = title_height(plot.title) + 2 * text_line + (plot.marks.empty() ? 8 : text_line);
+    area_.left = plot_margin + widest + 8;
+    area_.right = plot_width - 36;  // Half of the last label extends beyond this.
+    area_.top = title_height(plot.title) + 2 * text_line + (plot.marks.empty() ? 8 : text_line);
     const double below = 2 * text_line + 16 + legend_.height() + 8;
-    height_ = std::max(least_height, top_ + least_area_height + below);
-    bottom_ = height_ - below;
+    height_ = std::max(least_height, area_.top + least_area_height + below);
+    area_.bottom = height_ - below;
   }
 
   std::string paint() {
@@ -94,7 +92,10 @@ class PlotPainter {
     const double below_title = draw_title(svg, plot_.title);
     const std::string y_title = shortened(plot_.y.title, plot_font, plot_width - 2 * plot_margin);
     svg.text({plot_margin, below_title + text_line}, y_title, R"(fill="#334155")");
-    draw_grid(svg);
+    area_.draw_axes(svg, x_.labels(), y_.labels());
+    svg.text({(area_.left + area_.right) / 2, area_.bottom + 2 * text_line},
+             shortened(plot_.x.title, plot_font, area_.right - area_.left),
+             R"(text-anchor="middle" fill="#334155")");
     draw_marks(svg);
     for (const bool is_simulated : {false, true})
       draw_lines(svg, is_simulated);
@@ -103,28 +104,6 @@ class PlotPainter {
   }
 
  private:
-  [[nodiscard]] Pixel at(double x_share, double y_share) const {
-    return {left_ + (right - left_) * x_share, bottom_ - (bottom_ - top_) * y_share};
-  }
-
-  void draw_grid(SvgWriter& svg) const {
-    for (const PlotTick& tick : y_.ticks()) {
-      const double share = y_.share(tick.value);
-      svg.line(at(0, share), at(1, share), grid_stroke);
-      svg.text({left_ - 8, at(0, share).y + 4}, tick.label, R"(text-anchor="end" fill="#334155")");
-    }
-    for (const PlotTick& tick : x_.ticks()) {
-      const Pixel foot = at(x_.share(tick.value), 0);
-      svg.line(foot, {foot.x, foot.y + 5}, axis_stroke);
-      svg.text({foot.x, foot.y + text_line}, tick.label, R"(text-anchor="middle" fill="#334155")");
-    }
-    svg.line(at(0, 0), at(1, 0), axis_stroke);
-    svg.line(at(0, 0), at(0, 1), axis_stroke);
-    svg.text({(left_ + right) / 2, bottom_ + 2 * text_line},
-             shortened(plot_.x.title, plot_font, right - left_),
-             R"(text-anchor="middle" fill="#334155")");
-  }
-
   /// Each mark's value is written above it if there is room.
   void draw_marks(SvgWriter& svg) const {
     std::vector<double> marks = plot_.marks;
@@ -132,8 +111,8 @@ class PlotPainter {
     double taken = 0;
     for (const double mark : marks) {
       if (!x_.holds(mark)) continue;
-      const Pixel head = at(x_.share(mark), 1);
-      svg.line(at(x_.share(mark), 0), head, R"(stroke="#64748b" stroke-dasharray="4 4")");
+      const Pixel head = area_.at(x_.share(mark), 1);
+      svg.line(area_.at(x_.share(mark), 0), head, R"(stroke="#64748b" stroke-dasharray="4 4")");
       const std::string label = plot_number(mark);
       const double half = text_width(label, plot_font) / 2;
       if (head.x - half < taken) continue;
@@ -151,7 +130,7 @@ class PlotPainter {
         if (!out.back().empty()) out.emplace_back();
         continue;
       }
-      const Pixel pixel = at(x_.share(point.x), y_.share(point.y));
+      const Pixel pixel = area_.at(x_.share(point.x), y_.share(point.y));
       const bool is_apart =
           out.back().empty() || pixels_between(out.back().back(), pixel) >= nearest;
       if (is_apart) out.back().push_back(pixel);
@@ -176,7 +155,7 @@ class PlotPainter {
   }
 
   void draw_legend(SvgWriter& svg) const {
-    const double top = bottom_ + 2 * text_line + 14;
+    const double top = area_.bottom + 2 * text_line + 14;
     legend_.draw_names(svg, top);
     for (std::size_t i = 0; i < plot_.lines.size(); ++i) {
       if (plot_.lines[i].name.empty()) continue;
@@ -190,22 +169,103 @@ class PlotPainter {
     }
   }
 
-  static constexpr double right = plot_width - 36;  ///< Half of the last label extends beyond this.
-
   const Plot& plot_;
   PlotScale x_;
   PlotScale y_;
   PlotLegend legend_;
-  double left_ = 0;
-  double top_ = 0;
-  double bottom_ = 0;
+  PlotArea area_;
   double height_ = 0;
+};
+
+constexpr double bar_height = 16;
+constexpr double bar_step = 19;
+constexpr double group_gap = 14;
+constexpr double name_height = 18;
+constexpr double value_room = 110;  ///< Space for the value beside the longest bar.
+
+class BarPainter {
+ public:
+  explicit BarPainter(const BarChart& chart) : chart_(chart), legend_(chart.series) {
+    for (const BarGroup& group : chart.groups)
+      include(group);
+  }
+
+  std::string paint() {
+    const double legend_top = title_height(chart_.title) + name_height + 14;
+    const double begin = legend_top + legend_.height() + group_gap;
+    double height = begin;
+    for (const BarGroup& group : chart_.groups)
+      height += height_of(group);
+    SvgWriter svg(plot_width, height, chart_.title);
+    svg.rectangle({0, 0}, {plot_width, height}, R"(fill="#ffffff")");
+    const double below_title = draw_title(svg, chart_.title);
+    svg.text({plot_margin, below_title + name_height},
+             shortened(chart_.unit, plot_font, plot_width - 2 * plot_margin), R"(fill="#334155")");
+    legend_.draw_names(svg, legend_top);
+    for (std::size_t i = 0; i < chart_.series.size(); ++i)
+      legend_.draw_swatch(svg, i, legend_top, plot_colour(i));
+    double top = begin;
+    for (const BarGroup& group : chart_.groups) {
+      draw_group(svg, group, top);
+      top += height_of(group);
+    }
+    return svg.finish();
+  }
+
+ private:
+  void include(const BarGroup& group) {
+    for (const double value : group.values) {
+      if (!std::isfinite(value)) continue;
+      least_ = std::min(least_, value);
+      greatest_ = std::max(greatest_, value);
+    }
+  }
+
+  static double height_of(const BarGroup& group) {
+    return name_height + bar_step * static_cast<double>(group.values.size()) + group_gap;
+  }
+
+  /// The x position of a value. Bars start at the position of 0.
+  [[nodiscard]] double x_of(double value) const {
+    const double range = greatest_ - least_;
+    const double share = range > 0 ? (value - least_) / range : 0;
+    return plot_margin + (plot_width - 2 * plot_margin - value_room) * share;
+  }
+
+  void draw_group(SvgWriter& svg, const BarGroup& group, double top) const {
+    svg.text({plot_margin, top + 12},
+             shortened(group.name, plot_font, plot_width - 2 * plot_margin), R"(fill="#0f172a")");
+    for (std::size_t i = 0; i < group.values.size(); ++i)
+      draw_bar(svg, group.values[i], i, top + name_height + bar_step * static_cast<double>(i));
+  }
+
+  void draw_bar(SvgWriter& svg, double value, std::size_t series, double top) const {
+    const bool is_known = std::isfinite(value);
+    const double zero = x_of(0);
+    const double end = is_known ? x_of(value) : zero;
+    const double width = std::max(std::abs(end - zero), 1.0);
+    if (is_known) {
+      svg.rectangle({std::min(zero, end), top}, {width, bar_height},
+                    fmt::format(R"(fill="{}")", plot_colour(series)));
+    }
+    svg.text({std::max(zero, end) + 7, top + 12}, is_known ? plot_number(value) : "unknown",
+             is_known ? R"(fill="#0f172a")" : R"(fill="#64748b")");
+  }
+
+  const BarChart& chart_;
+  PlotLegend legend_;
+  double least_ = 0;
+  double greatest_ = 0;
 };
 
 }  // namespace
 
 std::string plot_svg(const Plot& plot) {
   return PlotPainter(plot).paint();
+}
+
+std::string bars_svg(const BarChart& chart) {
+  return BarPainter(chart).paint();
 }
 
 }  // namespace daymark::report

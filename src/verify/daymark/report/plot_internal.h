@@ -1,4 +1,4 @@
-// Axes, text measurement and legends, shared by line plots and bar charts.
+// Scales, axes, text measurement and legends, shared by all plots and charts.
 #pragma once
 
 #include <cstddef>
@@ -21,6 +21,12 @@ struct PlotTick {
   std::string label;
 };
 
+/// A label on an axis. Its position runs from 0 at the start of the axis to 1 at its end.
+struct AxisLabel {
+  double share = 0;
+  std::string text;
+};
+
 /// An axis that starts and ends on round numbers, with at most `most_ticks` + 1 labels.
 class PlotScale {
  public:
@@ -35,6 +41,8 @@ class PlotScale {
 
   [[nodiscard]] const std::vector<PlotTick>& ticks() const { return ticks_; }
 
+  [[nodiscard]] std::vector<AxisLabel> labels() const;
+
  private:
   void divide_evenly(std::size_t most_ticks);
   void divide_by_decades(std::size_t most_ticks);
@@ -43,6 +51,21 @@ class PlotScale {
   double from_ = 0;
   double to_ = 1;
   std::vector<PlotTick> ticks_;
+};
+
+/// The rectangle between the axes, in pixels.
+struct PlotArea {
+  double left = 0;
+  double top = 0;
+  double right = 0;
+  double bottom = 0;
+
+  [[nodiscard]] Pixel at(double x_share, double y_share) const {
+    return {left + (right - left) * x_share, bottom - (bottom - top) * y_share};
+  }
+
+  /// Draws both axes, with a tick for each x label and a grid line for each y label.
+  void draw_axes(SvgWriter& svg, std::span<const AxisLabel> x, std::span<const AxisLabel> y) const;
 };
 
 /// Estimates the width in pixels. It errs on the wide side, because fonts differ.
@@ -75,6 +98,7 @@ class PlotLegend {
   [[nodiscard]] Pixel sample(std::size_t entry, double top) const;
 
   void draw_names(SvgWriter& svg, double top) const;
+  void draw_swatch(SvgWriter& svg, std::size_t entry, double top, std::string_view colour) const;
 
  private:
   std::vector<std::string> names_;

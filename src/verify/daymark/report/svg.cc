@@ -41,6 +41,10 @@ void SvgWriter::close_group() {
   out_ += "</g>\n";
 }
 
+void SvgWriter::open_tooltip(std::string_view tooltip) {
+  out_ += fmt::format("<g><title>{}</title>", escape(tooltip));
+}
+
 void SvgWriter::clip_box(std::string_view id, Pixel corner, Pixel size) {
   out_ += fmt::format(R"(<clipPath id="{}">)", id);
   rectangle(corner, size, "");
@@ -64,6 +68,13 @@ void SvgWriter::line(Pixel from, Pixel to, std::string_view attributes) {
 
 void SvgWriter::strokes(std::span<const std::vector<Pixel>> lines, std::string_view attributes) {
   path(lines, "", attributes);
+}
+
+void SvgWriter::polyline(std::span<const Pixel> points, std::string_view attributes) {
+  std::string data;
+  for (const Pixel point : points)
+    data += fmt::format("{}{:.1f} {:.1f}", data.empty() ? "M" : "L", point.x, point.y);
+  out_ += fmt::format(R"(<path d="{}" {}/>)", data, attributes);
 }
 
 void SvgWriter::area(std::span<const std::vector<Pixel>> rings, std::string_view attributes) {

@@ -14,7 +14,7 @@ struct Pixel {
   double y = 0;
 };
 
-/// Builds one self-contained SVG document. Only the label and the content passed to text() are
+/// Builds one self-contained SVG document. Only the label, tooltips and the content of text() are
 /// escaped, so attributes must not contain untrusted text.
 class SvgWriter {
  public:
@@ -23,6 +23,8 @@ class SvgWriter {
   /// Writes `<g ATTRIBUTES>`. Each call needs a matching close_group().
   void open_group(std::string_view attributes);
   void close_group();
+  /// Opens a group that shows `tooltip` under the mouse pointer. The tooltip is escaped.
+  void open_tooltip(std::string_view tooltip);
 
   /// Defines a rectangle that later groups can use as `clip-path="url(#id)"`.
   void clip_box(std::string_view id, Pixel corner, Pixel size);
@@ -33,6 +35,9 @@ class SvgWriter {
 
   /// Draws one polyline for each list. Lists with fewer than two points are skipped.
   void strokes(std::span<const std::vector<Pixel>> lines, std::string_view attributes);
+
+  /// Draws one polyline, even if it has fewer than two points.
+  void polyline(std::span<const Pixel> points, std::string_view attributes);
 
   /// Fills the rings, using the even-odd rule.
   void area(std::span<const std::vector<Pixel>> rings, std::string_view attributes);

@@ -1,5 +1,5 @@
 daymark_library(workbook
-  SOURCES grid.cc merged_cells.cc package.cc sheet.cc styles.cc table_file.cc workbook.cc xml_walk.cc
+  SOURCES grid.cc sheet.cc styles.cc table_file.cc workbook.cc xml_walk.cc
   TESTS workbook_test.cc
   DEPENDS daymark::base
   PRIVATE_DEPENDS PkgConfig::XML2 PkgConfig::ZIP fmt::fmt

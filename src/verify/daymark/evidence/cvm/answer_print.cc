@@ -5,10 +5,16 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/cvm/answer.h"
-#include "daymark/evidence/cvm/phrases_internal.h"
+
+namespace daymark::evidence::cvm::phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/evidence/cvm/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace daymark::evidence::cvm::phrase
 
 namespace daymark::evidence::cvm {
 

@@ -1,10 +1,12 @@
-#include "daymark/evidence/cvm/binding.h"
-
+// Works out what the 64 bytes of a quote's report data commit to: a nonce, keys and GPU reports.
+// docs/spec/confidential-vms.md describes the layouts. A layout that the answer announces and does
+// not follow refutes it, whereas an unknown layout leaves it undecided.
 #include <algorithm>
 
 #include "daymark/base/hex.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/cvm/errors.h"
+#include "daymark/evidence/cvm/find_answer.h"
 #include "daymark/evidence/question.h"
 
 namespace daymark::evidence::cvm {

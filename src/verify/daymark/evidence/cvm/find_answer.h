@@ -3,6 +3,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -69,5 +70,26 @@ struct FoundAnswer {
 
 /// Recognises the usual mistakes in saving an answer. Returns an empty text for any other file.
 [[nodiscard]] std::string_view mistake_in(ByteView content);
+
+using Nonce = std::vector<Byte>;
+
+/// What the report data of a quote commits to (binding.cc).
+struct Binding {
+  std::string_view layout;              ///< It is empty if no known layout explains the data.
+  std::optional<Nonce> nonce = {};      ///< The client's nonce, which the data commits to.
+  std::optional<Nonce> gpu_nonce = {};  ///< What the devices must then have answered.
+  std::set<std::string> values = {};    ///< The names of the stated values that it commits to.
+  std::vector<std::string> covered_paths = {};  ///< The sections whose hashes it commits to.
+  /// Errors: errc::answer_key, errc::answer_key_unknown, errc::answer_gpus_changed.
+  Result<void> consistency = ok();
+  /// Whether it answers the expected nonce, if there is one.
+  /// Errors: errc::answer_nonce, errc::answer_nonce_unknown.
+  Result<void> freshness = ok();
+};
+
+/// `data` is padded with zeros if it is shorter. `answered` is the nonce in the devices' reports.
+[[nodiscard]] Binding find_binding(ByteView data, const EvidenceGroup& group,
+                                   const std::optional<Nonce>& expected,
+                                   const std::optional<Nonce>& answered);
 
 }  // namespace daymark::evidence::cvm

@@ -18,8 +18,6 @@ namespace {
 
 using nlohmann::json;
 using nlohmann::ordered_json;
-using sigstore::json_text;
-using sigstore::json_value;
 
 constexpr std::string_view bundle_type = "application/vnd.dev.sigstore.bundle.v0.3+json";
 constexpr std::string_view payload_type = "application/vnd.in-toto+json";
@@ -37,14 +35,14 @@ std::unexpected<Error> statement_refused() {
 }
 
 Result<std::vector<Byte>> bytes_at(const json& object, const char* name) {
-  auto bytes = sigstore::json_bytes(object, name);
+  auto bytes = sigstore::base64_field(object, name);
   return bytes.empty() ? Result<std::vector<Byte>>(bundle_refused()) : bytes;
 }
 
 /// {"hint"}, or before model_signing 1.1 {"rawBytes"}: the key's PEM, or DER as Sigstore has it.
 Result<std::string> read_key_hint(const json& key) {
-  const std::string hint = json_text(key, "hint");
-  const auto raw = sigstore::json_bytes(key, "rawBytes");
+  const std::string hint = text_field(key, "hint");
+  const auto raw = sigstore::base64_field(key, "rawBytes");
   if (raw.empty()) return hint.empty() ? Result<std::string>(bundle_refused()) : hint;
   auto parsed = VerifyingKey::from_pem(text_of(raw));
   if (!parsed) parsed = VerifyingKey::from_spki(raw);
@@ -54,17 +52,17 @@ Result<std::string> read_key_hint(const json& key) {
 }
 
 Result<void> read_material(const json& material, ModelBundle& out) {
-  const json& entries = json_value(material, "tlogEntries");
+  const json& entries = json_field(material, "tlogEntries");
   const bool listed = entries.is_array() && entries.size() <= model_proofs_max;
   if (!listed && !entries.is_null()) return bundle_refused();
   for (const json& one : entries) {
     DAYMARK_TRY(out.log_entries.emplace_back(), sigstore::read_log_entry(one));
   }
   DAYMARK_TRY(out.timestamps,
-              sigstore::read_timestamps(json_value(material, "timestampVerificationData")));
-  const json& key = json_value(material, "publicKey");
-  const json& chain = json_value(json_value(material, "x509CertificateChain"), "certificates");
-  const json& certificate = json_value(material, "certificate");
+              sigstore::read_timestamps(json_field(material, "timestampVerificationData")));
+  const json& key = json_field(material, "publicKey");
+  const json& chain = json_field(json_field(material, "x509CertificateChain"), "certificates");
+  const json& certificate = json_field(material, "certificate");
   // Exactly one of the three.
   if (int{key.is_object()} + int{chain.is_array()} + int{certificate.is_object()} != 1) {
     return bundle_refused();
@@ -83,20 +81,20 @@ Result<void> read_material(const json& material, ModelBundle& out) {
 
 Result<ModelResource> read_model_resource(const json& value) {
   ModelResource out;
-  out.name = json_text(value, "name");
+  out.name = text_field(value, "name");
   if (!is_plain_path(out.name)) return fail(errc::model_path, field::model_file);
-  const auto digest = from_hex_fixed<sizeof(Digest)>(json_text(value, "digest"));
-  if (json_text(value, "algorithm") != "sha256" || !digest) return statement_refused();
+  const auto digest = from_hex_fixed<sizeof(Digest)>(text_field(value, "digest"));
+  if (text_field(value, "algorithm") != "sha256" || !digest) return statement_refused();
   out.digest = *digest;
   return out;
 }
 
 Result<void> read_serialization(const json& value, ModelStatement& out) {
   const bool whole =
-      json_text(value, "method") == "files" && json_text(value, "hash_type") == "sha256";
+      text_field(value, "method") == "files" && text_field(value, "hash_type") == "sha256";
   // Links would let the same statement mean files elsewhere.
-  const bool plain = json_value(value, "allow_symlinks") == false;
-  const json& ignored = json_value(value, "ignore_paths");
+  const bool plain = json_field(value, "allow_symlinks") == false;
+  const json& ignored = json_field(value, "ignore_paths");
   if (!whole || !plain || !(ignored.is_null() || ignored.is_array())) return statement_refused();
   for (const json& one : ignored) {
     if (!one.is_string()) return statement_refused();
@@ -155,12 +153,12 @@ std::string model_key_hint(const VerifyingKey& key) {
 Result<ModelBundle> parse_model_bundle(std::string_view text) {
   if (text.size() > model_bundle_max) return fail(errc::model_bundle_size, field::bundle_member);
   const auto document = parse_json(text);
-  if (!document || json_text(*document, "mediaType") != bundle_type) return bundle_refused();
+  if (!document || text_field(*document, "mediaType") != bundle_type) return bundle_refused();
   ModelBundle out;
-  DAYMARK_CHECK(read_material(json_value(*document, "verificationMaterial"), out));
-  const json& envelope = json_value(*document, "dsseEnvelope");
-  const json& signatures = json_value(envelope, "signatures");
-  const bool form = json_text(envelope, "payloadType") == payload_type && signatures.is_array() &&
+  DAYMARK_CHECK(read_material(json_field(*document, "verificationMaterial"), out));
+  const json& envelope = json_field(*document, "dsseEnvelope");
+  const json& signatures = json_field(envelope, "signatures");
+  const bool form = text_field(envelope, "payloadType") == payload_type && signatures.is_array() &&
                     signatures.size() == 1;
   if (!form) return bundle_refused();
   DAYMARK_TRY(const auto payload, bytes_at(envelope, "payload"));
@@ -177,21 +175,21 @@ std::string model_signed_text(std::string_view payload) {
 Result<ModelStatement> parse_model_statement(std::string_view text) {
   const auto document = parse_json(text);
   if (!document || !document->is_object()) return statement_refused();
-  const std::string predicate = json_text(*document, "predicateType");
+  const std::string predicate = text_field(*document, "predicateType");
   if (predicate.starts_with(old_predicate)) return fail(errc::model_version, field::bundle_member);
-  const json& subjects = json_value(*document, "subject");
-  const bool form = json_text(*document, "_type") == statement_type &&
+  const json& subjects = json_field(*document, "subject");
+  const bool form = text_field(*document, "_type") == statement_type &&
                     predicate == predicate_type && subjects.is_array() && subjects.size() == 1;
   if (!form) return statement_refused();
-  const json& content = json_value(*document, "predicate");
+  const json& content = json_field(*document, "predicate");
   ModelStatement out;
-  out.name = json_text(subjects.front(), "name");
+  out.name = text_field(subjects.front(), "name");
   const auto digest =
-      from_hex_fixed<sizeof(Digest)>(json_text(json_value(subjects.front(), "digest"), "sha256"));
+      from_hex_fixed<sizeof(Digest)>(text_field(json_field(subjects.front(), "digest"), "sha256"));
   if (!digest) return statement_refused();
   out.digest = *digest;
-  DAYMARK_CHECK(read_serialization(json_value(content, "serialization"), out));
-  DAYMARK_CHECK(read_resources(json_value(content, "resources"), out));
+  DAYMARK_CHECK(read_serialization(json_field(content, "serialization"), out));
+  DAYMARK_CHECK(read_resources(json_field(content, "resources"), out));
   if (resources_digest(out.resources) != out.digest)
     return fail(errc::model_digest, field::bundle_member);
   return out;

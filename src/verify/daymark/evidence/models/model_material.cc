@@ -21,7 +21,7 @@ std::unexpected<Error> entry_refused() {
 
 /// int64 in the JSON of protocol buffers: a decimal text.
 std::optional<std::uint64_t> number_at(const json& object, const char* name) {
-  const std::string text = json_text(object, name);
+  const std::string text = text_field(object, name);
   std::uint64_t out = 0;
   const auto [end, code] = std::from_chars(text.data(), text.data() + text.size(), out);
   constexpr std::uint64_t most = std::uint64_t{1} << 62U;
@@ -38,7 +38,7 @@ Result<Digest> digest_of(const std::string& base64) {
 /// Rekor's ids have 32 bytes. A shorter one is filled up with zeros, so that it is no log's that a
 /// trust root can name.
 Result<Digest> log_id_of(const json& value) {
-  const auto bytes = json_bytes(json_value(value, "logId"), "keyId");
+  const auto bytes = base64_field(json_field(value, "logId"), "keyId");
   Digest out{};
   if (bytes.empty() || bytes.size() > out.size()) return entry_refused();
   std::ranges::copy(bytes, out.begin());
@@ -49,7 +49,7 @@ Result<LogProof> read_proof(const json& value) {
   LogProof out;
   const auto index = number_at(value, "logIndex");
   const auto size = number_at(value, "treeSize");
-  const json& path = json_value(value, "hashes");
+  const json& path = json_field(value, "hashes");
   // A tree of one leaf has an empty path, which protocol buffers leave out.
   const bool listed = path.is_array() && path.size() <= tlog::path_max;
   if (!size || !(listed || path.is_null())) return entry_refused();
@@ -57,37 +57,27 @@ Result<LogProof> read_proof(const json& value) {
   if (!index && value.contains("logIndex")) return entry_refused();
   out.index = LeafIndex{index.value_or(0)};
   out.size = TreeSize{*size};
-  DAYMARK_TRY(out.root, digest_of(json_text(value, "rootHash")));
+  DAYMARK_TRY(out.root, digest_of(text_field(value, "rootHash")));
   for (const json& one : path) {
     if (!one.is_string()) return entry_refused();
     DAYMARK_TRY(out.path.emplace_back(), digest_of(one.get<std::string>()));
   }
-  out.checkpoint = json_text(json_value(value, "checkpoint"), "envelope");
+  out.checkpoint = text_field(json_field(value, "checkpoint"), "envelope");
   return out;
 }
 
 }  // namespace
 
-std::string json_text(const json& object, const char* name) {
-  return required_text_field(object, name).value_or("");
-}
-
-const json& json_value(const json& object, const char* name) {
-  static const json nothing;
-  const auto found = required_field(object, name);
-  return found ? **found : nothing;
-}
-
-std::vector<Byte> json_bytes(const json& object, const char* name) {
-  return from_base64(json_text(object, name)).value_or(std::vector<Byte>{});
+std::vector<Byte> base64_field(const json& object, const char* name) {
+  return from_base64(text_field(object, name)).value_or(std::vector<Byte>{});
 }
 
 Result<LogEntry> read_log_entry(const json& value) {
   LogEntry out;
   DAYMARK_TRY(out.log, log_id_of(value));
-  const json& kind = json_value(value, "kindVersion");
-  out.kind = json_text(kind, "kind");
-  out.version = json_text(kind, "version");
+  const json& kind = json_field(value, "kindVersion");
+  out.kind = text_field(kind, "kind");
+  out.version = text_field(kind, "version");
   const auto index = number_at(value, "logIndex");
   if (!index && value.contains("logIndex")) return entry_refused();
   out.index = index.value_or(0);
@@ -97,26 +87,26 @@ Result<LogEntry> read_log_entry(const json& value) {
     return entry_refused();
   }
   if (seconds.value_or(0) != 0) out.time = UnixMillis{static_cast<std::int64_t>(*seconds) * 1000};
-  const json& promise = json_value(value, "inclusionPromise");
-  out.promise = json_bytes(promise, "signedEntryTimestamp");
+  const json& promise = json_field(value, "inclusionPromise");
+  out.promise = base64_field(promise, "signedEntryTimestamp");
   if (!promise.is_null() && out.promise.empty()) return entry_refused();
-  const json& proof = json_value(value, "inclusionProof");
+  const json& proof = json_field(value, "inclusionProof");
   if (!proof.is_null()) {
     DAYMARK_TRY(out.proof, read_proof(proof));
   }
-  out.body = json_bytes(value, "canonicalizedBody");
+  out.body = base64_field(value, "canonicalizedBody");
   return out.body.empty() ? Result<LogEntry>(entry_refused()) : out;
 }
 
 Result<std::vector<std::vector<Byte>>> read_timestamps(const json& value) {
   std::vector<std::vector<Byte>> out;
-  const json& list = json_value(value, "rfc3161Timestamps");
+  const json& list = json_field(value, "rfc3161Timestamps");
   if (list.is_null()) return out;
   if (!list.is_array() || list.size() > model_proofs_max) {
     return fail(errc::model_bundle, field::model_timestamp);
   }
   for (const json& one : list) {
-    out.push_back(json_bytes(one, "signedTimestamp"));
+    out.push_back(base64_field(one, "signedTimestamp"));
     if (out.back().empty()) return fail(errc::model_bundle, field::model_timestamp);
   }
   return out;

@@ -8,12 +8,8 @@
 
 namespace daymark::evidence::sigstore {
 
-/// The member as text, empty where it is absent or none.
-[[nodiscard]] std::string json_text(const nlohmann::json& object, const char* name);
-/// The member, or null.
-[[nodiscard]] const nlohmann::json& json_value(const nlohmann::json& object, const char* name);
 /// A member in base64 that is not empty; empty where it is absent or malformed.
-[[nodiscard]] std::vector<Byte> json_bytes(const nlohmann::json& object, const char* name);
+[[nodiscard]] std::vector<Byte> base64_field(const nlohmann::json& object, const char* name);
 
 /// Errors: errc::model_bundle.
 [[nodiscard]] Result<LogEntry> read_log_entry(const nlohmann::json& value);

@@ -2,7 +2,6 @@
 
 #include "daymark/base/encode.h"
 #include "daymark/base/json.h"
-#include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_material_internal.h"
 #include "daymark/evidence/pki/pem.h"
@@ -12,9 +11,7 @@ namespace daymark::evidence {
 namespace {
 
 using nlohmann::json;
-using sigstore::json_bytes;
-using sigstore::json_text;
-using sigstore::json_value;
+using sigstore::base64_field;
 
 constexpr std::string_view root_type = "application/vnd.dev.sigstore.trustedroot";
 constexpr std::size_t root_parts_max = 64;
@@ -27,61 +24,51 @@ std::unexpected<Error> root_refused() {
 Result<TrustedSpan> read_span(const json& value) {
   TrustedSpan out;
   if (value.is_null()) return out;
-  const std::string start = json_text(value, "start");
-  const std::string end = json_text(value, "end");
-  // A bound that can't be read is no bound that may be left out.
-  if ((start.empty() && value.contains("start")) || (end.empty() && value.contains("end"))) {
-    return root_refused();
-  }
-  if (!start.empty()) {
-    const auto from = from_rfc3339(start);
-    if (!from) return root_refused();
-    out.from = *from;
-  }
-  if (!end.empty()) {
-    const auto until = from_rfc3339(end);
-    if (!until) return root_refused();
-    out.until = *until;
-  }
+  const auto from = time_field(value, "start");
+  const auto until = time_field(value, "end");
+  // A bound that cannot be read must not be treated as a missing one.
+  if ((!from && value.contains("start")) || (!until && value.contains("end"))) return root_refused();
+  if (from) out.from = *from;
+  if (until) out.until = *until;
   return out;
 }
 
 /// Adds the log, or its name to `unread` where its key or its id is of another kind.
 Result<void> read_log(const json& value, std::vector<TrustedLog>& logs, TrustedRoot& out) {
-  const json& key = json_value(value, "publicKey");
-  const auto spki = json_bytes(key, "rawBytes");
-  const auto id = json_bytes(json_value(value, "logId"), "keyId");
+  const json& key = json_field(value, "publicKey");
+  const auto spki = base64_field(key, "rawBytes");
+  const auto id = base64_field(json_field(value, "logId"), "keyId");
   if (spki.empty() || id.empty()) return root_refused();
   const auto parsed = VerifyingKey::from_spki(spki);
-  const std::string name = json_text(value, "baseUrl");
+  const std::string name = text_field(value, "baseUrl");
   const bool read = parsed && id.size() == sizeof(Digest);
-  if (!read || json_text(value, "hashAlgorithm") != only_hash) {
+  if (!read || text_field(value, "hashAlgorithm") != only_hash) {
     out.unread.push_back(name);
     return ok();
   }
-  DAYMARK_TRY(const TrustedSpan span, read_span(json_value(key, "validFor")));
+  DAYMARK_TRY(const TrustedSpan span, read_span(json_field(key, "validFor")));
   logs.push_back({name, array_of<sizeof(Digest)>(id), *parsed, span});
   return ok();
 }
 
 Result<TrustedAuthority> read_authority(const json& value) {
   TrustedAuthority out;
-  const json& list = json_value(json_value(value, "certChain"), "certificates");
+  const json& list = json_field(json_field(value, "certChain"), "certificates");
   if (!list.is_array() || list.empty() || list.size() > pem_certificates_max) {
     return root_refused();
   }
   for (const json& one : list) {
-    out.certificates.push_back(json_bytes(one, "rawBytes"));
+    out.certificates.push_back(base64_field(one, "rawBytes"));
     if (out.certificates.back().empty()) return root_refused();
   }
-  out.name = json_text(value, "uri");
-  DAYMARK_TRY(out.valid, read_span(json_value(value, "validFor")));
+  out.name = text_field(value, "uri");
+  DAYMARK_TRY(out.valid, read_span(json_field(value, "validFor")));
   return out;
 }
 
 /// The members of a list that may be absent.
 Result<std::vector<json>> parts_of(const json& document, const char* name) {
-  const json& list = json_value(document, name);
+  const json& list = json_field(document, name);
   if (list.is_null()) return std::vector<json>{};
   if (!list.is_array() || list.size() > root_parts_max) return root_refused();
   return std::vector<json>(list.begin(), list.end());
@@ -109,7 +96,7 @@ Result<void> read_authorities(const json& document, const char* name,
 Result<TrustedRoot> parse_trusted_root(std::string_view text) {
   if (text.size() > trusted_root_max) return root_refused();
   DAYMARK_TRY(const json document, parse_json(text));
-  const bool form = document.is_object() && json_text(document, "mediaType").starts_with(root_type);
+  const bool form = document.is_object() && text_field(document, "mediaType").starts_with(root_type);
   if (!form) return root_refused();
   TrustedRoot out;
   DAYMARK_CHECK(read_logs(document, "tlogs", out.logs, out));

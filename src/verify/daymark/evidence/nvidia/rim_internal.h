@@ -22,7 +22,5 @@ struct RimParts {
 /// Errors: those of read_rim.
 [[nodiscard]] Result<RimParts> read_rim_parts(const xml::Document& document);
 
-/// The one form of signature (W3C XML Signature 1.1). Errors: errc::rim_profile, errc::rim_wrapped.
-[[nodiscard]] Result<RimSignature> read_rim_signature(const xml::Element& element);
 
 }  // namespace daymark::evidence

@@ -6,6 +6,7 @@
 #include <openssl/x509v3.h>
 
 #include "daymark/evidence/errors.h"
+#include "daymark/evidence/pki/ecdsa_internal.h"
 #include "daymark/evidence/pki/certificate_internal.h"
 
 namespace daymark::evidence {
@@ -132,11 +133,7 @@ bool Certificate::may_sign_answers() const {
 
 bool Certificate::verifies(ByteView message, ByteView signature) const {
   const ErrorQueueGuard queue;
-  const DigestContextOwner context(EVP_MD_CTX_new());
-  return context &&
-         EVP_DigestVerifyInit(context.get(), nullptr, EVP_sha384(), nullptr, key()) == 1 &&
-         EVP_DigestVerify(context.get(), signature.data(), signature.size(), message.data(),
-                          message.size()) == 1;
+  return signature_verifies(key(), EVP_sha384(), message, signature);
 }
 
 Digest384 Certificate::name_hash() const {

@@ -27,4 +27,27 @@ std::vector<Byte> der_signature(ByteView signature, std::size_t coordinate_size)
   return out;
 }
 
+std::vector<Byte> ecdsa_sequence(ByteView r, ByteView s) {
+  const EcdsaOwner pair(ECDSA_SIG_new());
+  BigNumberOwner first(BN_bin2bn(r.data(), static_cast<int>(r.size()), nullptr));
+  BigNumberOwner second(BN_bin2bn(s.data(), static_cast<int>(s.size()), nullptr));
+  if (!pair || !first || !second || ECDSA_SIG_set0(pair.get(), first.get(), second.get()) != 1) {
+    return {};
+  }
+  (void)first.release();
+  (void)second.release();
+  unsigned char* raw = nullptr;
+  const int size = i2d_ECDSA_SIG(pair.get(), &raw);
+  const BytesOwner owner(raw);
+  return size <= 0 ? std::vector<Byte>() : std::vector<Byte>(raw, raw + size);
+}
+
+bool signature_verifies(EVP_PKEY* key, const EVP_MD* digest, ByteView message, ByteView signature) {
+  const DigestContextOwner context(EVP_MD_CTX_new());
+  return key != nullptr && digest != nullptr && !signature.empty() && context &&
+         EVP_DigestVerifyInit(context.get(), nullptr, digest, nullptr, key) == 1 &&
+         EVP_DigestVerify(context.get(), signature.data(), signature.size(), message.data(),
+                          message.size()) == 1;
+}
+
 }  // namespace daymark::evidence

@@ -54,7 +54,6 @@ using KeyContextOwner = std::unique_ptr<EVP_PKEY_CTX, Freed<EVP_PKEY_CTX_free>>;
 using CipherContextOwner = std::unique_ptr<EVP_CIPHER_CTX, Freed<EVP_CIPHER_CTX_free>>;
 using X509Owner = std::unique_ptr<X509, Freed<X509_free>>;
 using KeyOwner = std::unique_ptr<EVP_PKEY, Freed<EVP_PKEY_free>>;
-using DigestOwner = std::unique_ptr<EVP_MD, Freed<EVP_MD_free>>;
 using DigestContextOwner = std::unique_ptr<EVP_MD_CTX, Freed<EVP_MD_CTX_free>>;
 using EcdsaOwner = std::unique_ptr<ECDSA_SIG, Freed<ECDSA_SIG_free>>;
 using BigNumberOwner = std::unique_ptr<BIGNUM, Freed<BN_free>>;

@@ -9,7 +9,7 @@
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/pki/base64url_internal.h"
-#include "daymark/evidence/pki/openssl_internal.h"
+#include "daymark/evidence/pki/ecdsa_internal.h"
 
 namespace daymark::evidence {
 
@@ -68,24 +68,6 @@ std::string without_blanks(std::string_view text) {
 const EVP_MD* digest_of(KeyKind kind) {
   if (kind == KeyKind::p256) return EVP_sha256();
   return kind == KeyKind::p384 ? EVP_sha384() : EVP_sha512();
-}
-
-/// DER of r and s; empty where `signature` has another length.
-std::vector<Byte> der_of(ByteView signature, std::size_t width) {
-  if (signature.size() != 2 * width) return {};
-  const int length = static_cast<int>(width);
-  const EcdsaOwner pair(ECDSA_SIG_new());
-  BigNumberOwner r(BN_bin2bn(signature.data(), length, nullptr));
-  BigNumberOwner s(BN_bin2bn(signature.subspan(width).data(), length, nullptr));
-  if (!pair || !r || !s || ECDSA_SIG_set0(pair.get(), r.get(), s.get()) != 1) return {};
-  // They belong to the pair now.
-  (void)r.release();
-  (void)s.release();
-  unsigned char* der = nullptr;
-  const int size = i2d_ECDSA_SIG(pair.get(), &der);
-  const BytesOwner owner(der);
-  if (size <= 0) return {};
-  return {der, der + size};
 }
 
 Result<std::vector<Byte>> coordinate(const nlohmann::json& jwk, const char* name,
@@ -225,7 +207,9 @@ Digest VerifyingKey::thumbprint() const {
 
 bool VerifyingKey::verifies(ByteView message, ByteView signature) const {
   if (kind() == KeyKind::ed25519) return verifies_der(message, signature);
-  const std::vector<Byte> der = der_of(signature, words_of(kind()).width);
+  const std::size_t width = words_of(kind()).width;
+  if (signature.size() != 2 * width) return false;
+  const std::vector<Byte> der = ecdsa_sequence(signature.first(width), signature.last(width));
   return !der.empty() && verifies_der(message, der);
 }
 
@@ -236,13 +220,7 @@ bool VerifyingKey::verifies_der(ByteView message, ByteView signature) const {
            crypto::ed25519_verify({array_of<32>(point)}, message, {array_of<64>(signature)});
   }
   const ErrorQueueGuard guard;
-  const DigestContextOwner context(EVP_MD_CTX_new());
-  if (!context || EVP_DigestVerifyInit(context.get(), nullptr, digest_of(kind()), nullptr,
-                                       parts_->key.get()) != 1) {
-    return false;
-  }
-  return EVP_DigestVerify(context.get(), signature.data(), signature.size(), message.data(),
-                          message.size()) == 1;
+  return signature_verifies(parts_->key.get(), digest_of(kind()), message, signature);
 }
 
 }  // namespace daymark::evidence

@@ -119,9 +119,7 @@ Result<EarSubmodule> json_submodule(const std::string& name, const json& value,
   out.name = name;
   out.nested = is_nested_result(value, names);
   if (out.nested) return out;
-  const auto status = required_field(value, names.status);
-  if (!status) return ear_json_refused();
-  DAYMARK_TRY(out.status, json_status(**status));
+  DAYMARK_TRY(out.status, json_status(json_field(value, names.status)));
   if (value.contains(names.vector)) DAYMARK_CHECK(json_vector(value[names.vector], out));
   DAYMARK_CHECK(json_policy(value, names, out));
   if (value.contains(names.key_attestation)) {
@@ -149,9 +147,7 @@ bool has_other_spelling(const json& submodule, const EarNames& names) {
 }
 
 Result<void> json_head(const json& document, const EarNames& names, Ear& out) {
-  const auto issued = required_field(document, "iat");
-  if (!issued) return ear_json_refused();
-  DAYMARK_TRY(const std::int64_t seconds, ear_number(**issued));
+  DAYMARK_TRY(const std::int64_t seconds, ear_number(json_field(document, "iat")));
   DAYMARK_TRY(out.issued_at, ear_time(seconds));
   DAYMARK_TRY(out.developer, ear_text(document[names.verifier], "developer"));
   DAYMARK_TRY(out.build, ear_text(document[names.verifier], "build"));
@@ -179,9 +175,9 @@ Result<Ear> read_ear_json(std::string_view claims) {
   if (!is_ear_profile(out.profile)) return fail(errc::token_profile, field::claim);
   DAYMARK_TRY(const EarNames* const names, spelling_of(*document));
   DAYMARK_CHECK(json_head(*document, *names, out));
-  const auto submodules = required_field(*document, "submods");
-  if (!submodules || !(*submodules)->is_object() || (*submodules)->empty() ||
-      (*submodules)->size() > ear_submodules_max) {
+  const json& submodules = json_field(*document, "submods");
+  if (!submodules.is_object() || submodules.empty() ||
+      submodules.size() > ear_submodules_max) {
     return ear_json_refused();
   }
   // Draft 04 has a status over all as well.
@@ -189,7 +185,7 @@ Result<Ear> read_ear_json(std::string_view claims) {
     out.submodules.emplace_back().name = "(all)";
     DAYMARK_TRY(out.submodules.back().status, json_status((*document)[names->status]));
   }
-  for (const auto& [name, value] : (*submodules)->items()) {
+  for (const auto& [name, value] : submodules.items()) {
     if (has_other_spelling(value, *names)) return ear_json_refused();
     DAYMARK_TRY(out.submodules.emplace_back(), json_submodule(name, value, *names));
   }

@@ -128,8 +128,8 @@ Result<JsonEat> read_eat_json(std::string_view claims) {
   JsonEat out;
   out.kind = kind_of_claims(*document);
   out.known = out.kind != JsonTokenKind::eat || has_known_name(*document);
-  out.profile = required_text_field(*document, "eat_profile").value_or("");
-  out.issuer = required_text_field(*document, "iss").value_or("");
+  out.profile = text_field(*document, "eat_profile");
+  out.issuer = text_field(*document, "iss");
   DAYMARK_TRY(out.expires, json_time(*document, "exp"));
   DAYMARK_TRY(out.not_before, json_time(*document, "nbf"));
   DAYMARK_TRY(out.issued_at, json_time(*document, "iat"));

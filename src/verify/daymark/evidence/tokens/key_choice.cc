@@ -36,8 +36,8 @@ std::vector<KeyHint> key_hints_in(const Result<Jwt>& jwt, const Result<CoseMessa
   std::vector<KeyHint> out;
   if (jwt) {
     const nlohmann::json header = parse_json(jwt->header).value_or(nullptr);
-    out.push_back({required_text_field(header, "kid").value_or(""),
-                   required_text_field(header, "alg").value_or("")});
+    out.push_back({text_field(header, "kid"),
+                   text_field(header, "alg")});
   }
   if (!cose) return out;
   for (const CoseSignature& signature : cose->signatures) {

@@ -1,9 +1,8 @@
-#include "daymark/evidence/tokens/key_set.h"
-
 #include <algorithm>
 
 #include "daymark/base/input/utf16.h"
 #include "daymark/base/json.h"
+#include "daymark/evidence/tokens/key_choice.h"
 
 namespace daymark::evidence {
 
@@ -17,7 +16,7 @@ bool jwk_may_verify(const nlohmann::json& jwk) {
 }
 
 bool jwk_has_supported_curve(const nlohmann::json& jwk) {
-  const std::string curve = required_text_field(jwk, "crv").value_or("");
+  const std::string curve = text_field(jwk, "crv");
   return curve == "P-256" || curve == "P-384" || curve == "P-521" || curve == "Ed25519";
 }
 
@@ -31,7 +30,7 @@ std::optional<KeySet> parse_key_set(std::string_view text) {
   if (!set || !set->contains("keys") || !set->at("keys").is_array()) return std::nullopt;
   KeySet out;
   for (const nlohmann::json& jwk : set->at("keys")) {
-    KeySetEntry& entry = out.emplace_back(required_text_field(jwk, "kid").value_or(""));
+    KeySetEntry& entry = out.emplace_back(text_field(jwk, "kid"));
     entry.is_for_signatures = jwk_may_verify(jwk);
     if (const auto key = VerifyingKey::from_jwk(print_json(jwk))) entry.key = *key;
     entry.is_damaged = !entry.key && entry.is_for_signatures && jwk_has_supported_curve(jwk);

@@ -15,11 +15,7 @@ namespace daymark::evidence {
 /// A bank's algorithm by its name, "SHA256", "sha256" or "SHA-256"; 0 for others.
 [[nodiscard]] std::uint16_t bank_of_name(std::string_view name);
 
-/// Whether this is text with names and values.
-[[nodiscard]] bool is_printed_text(std::string_view text);
 
-/// What `tpm2_pcrread` prints: "sha256:", and below it "7 : 0x…". Errors: errc::pcr_values_form.
-[[nodiscard]] Result<PcrBanks> printed_pcr_values(std::string_view text);
 
 /// Values without numbers: of all PCRs of the quote's one bank, or of those that it selects, bank
 /// by bank. Errors: errc::pcr_values_count, errc::pcr_values_form, those of parse_tpms_attest.

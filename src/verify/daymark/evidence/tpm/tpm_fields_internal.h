@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <bit>
 #include <cstdint>
 
 #include "daymark/base/bytes.h"
@@ -39,15 +40,17 @@ inline constexpr std::uint32_t tpm_magic = 0xFF544347;
 inline constexpr std::size_t tpm_name_max = 68;
 
 /// Reads fields from the front; what doesn't fit is remembered and reported once, at the end.
-class TpmFields {
+template <std::endian Order>
+class FieldReader {
  public:
-  explicit TpmFields(ByteView input) : input_(input) {}
+  explicit FieldReader(ByteView input) : input_(input) {}
 
   template <class Unsigned>
   Unsigned number() {
     const ByteView bytes = take(sizeof(Unsigned));
     if (bytes.size() != sizeof(Unsigned)) return 0;
-    return get_big_endian<Unsigned>(bytes.first<sizeof(Unsigned)>());
+    const auto value = get_big_endian<Unsigned>(bytes.first<sizeof(Unsigned)>());
+    return Order == std::endian::big ? value : std::byteswap(value);
   }
 
   /// TPM2B: a length of 16 bits and as many bytes, at most `most`.
@@ -57,14 +60,16 @@ class TpmFields {
     return take(size);
   }
 
-  [[nodiscard]] ByteView take(std::size_t size) {
+  ByteView take(std::size_t size) {
     broken_ = broken_ || size > input_.size() - at_;
     if (broken_) return {};
     at_ += size;
     return input_.subspan(at_ - size, size);
   }
 
-  [[nodiscard]] bool whole() const { return !broken_ && at_ == input_.size(); }
+  [[nodiscard]] bool at_end() const { return at_ == input_.size(); }
+
+  [[nodiscard]] bool whole() const { return !broken_ && at_end(); }
 
   [[nodiscard]] bool broken() const { return broken_; }
 
@@ -77,37 +82,7 @@ class TpmFields {
   bool broken_ = false;
 };
 
-/// Reads little-endian fields; what doesn't fit is remembered.
-class LittleEndianFields {
- public:
-  explicit LittleEndianFields(ByteView input) : input_(input) {}
-
-  template <class Unsigned>
-  Unsigned number() {
-    const ByteView bytes = take(sizeof(Unsigned));
-    std::uint64_t value = 0;
-    for (std::size_t i = bytes.size(); i-- > 0;)
-      value = value << 8U | bytes[i];
-    return static_cast<Unsigned>(value);
-  }
-
-  ByteView take(std::size_t size) {
-    broken_ = broken_ || size > input_.size() - at_;
-    if (broken_) return {};
-    at_ += size;
-    return input_.subspan(at_ - size, size);
-  }
-
-  [[nodiscard]] bool at_end() const { return at_ == input_.size(); }
-
-  [[nodiscard]] bool broken() const { return broken_; }
-
-  [[nodiscard]] std::uint32_t at() const { return static_cast<std::uint32_t>(at_); }
-
- private:
-  ByteView input_;
-  std::size_t at_ = 0;
-  bool broken_ = false;
-};
+using TpmFields = FieldReader<std::endian::big>;
+using LittleEndianFields = FieldReader<std::endian::little>;
 
 }  // namespace daymark::evidence

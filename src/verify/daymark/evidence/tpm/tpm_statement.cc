@@ -7,7 +7,8 @@
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/public_key_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
-#include "daymark/evidence/tpm/tpm_signature_internal.h"
+#include "daymark/evidence/pki/ecdsa_internal.h"
+#include "daymark/evidence/tpm/tpm_hash_internal.h"
 
 namespace daymark::evidence {
 
@@ -35,7 +36,7 @@ Result<TpmAttest> AttestationKey::open(const TpmSigned& statement, ByteView nonc
   const ErrorQueueGuard queue;
   DAYMARK_TRY(const TpmAttest attest, parse_tpm_attest(statement.attest));
   DAYMARK_TRY(const TpmSignature signature, parse_tpm_signature(statement.signature));
-  if (!message_verifies(p256_key(parsed_).get(), tpm_alg::sha256, statement.attest,
+  if (!signature_verifies(p256_key(parsed_).get(), tpm_hash(tpm_alg::sha256), statement.attest,
                         ecdsa_sequence(signature.r, signature.s))) {
     return fail(errc::tpm_signature);
   }

@@ -5,7 +5,7 @@ else()
   set(ldns PkgConfig::LDNS)
 endif()
 daymark_library(locate_probes
-  SOURCES certificate.cc certificate_verify.cc challenge.cc contradictions.cc ${dns} observe.cc results.cc results_atlas.cc results_globalping.cc
+  SOURCES certificate.cc certificate_verify.cc challenge.cc ${dns} observe.cc results.cc
   TESTS certificate_test.cc dns_test.cc observe_test.cc results_test.cc
   DEPENDS daymark::base daymark::crypto daymark::locate_gpu
   # A static ldns needs OpenSSL, which its pkg-config file does not say.

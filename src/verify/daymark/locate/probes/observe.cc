@@ -3,19 +3,51 @@
 #include <algorithm>
 #include <ranges>
 #include <tuple>
+#include <vector>
 
 #include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/errors.h"
-#include "daymark/locate/probes/contradictions.h"
-#include "daymark/locate/probes/phrases_internal.h"
+#include "daymark/locate/gpu/observation.h"
+
+namespace daymark::probes::phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/locate/probes/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace daymark::probes::phrase
 
 namespace daymark::probes {
 
 namespace {
+
+/// Two probes contradict each other if their discs do not meet. Of each such pair, this names the
+/// probe with more contradictions, or both if they have equally many. It takes quadratic time.
+std::vector<locate::LandmarkNote> find_impossible_probes(
+    const std::vector<locate::Measurement>& probes, const locate::Question& question) {
+  std::vector<std::vector<std::size_t>> opponents(probes.size());
+  for (std::size_t i = 0; i < probes.size(); ++i) {
+    for (std::size_t j = 0; j < i; ++j) {
+      const double reach_km = radius_km(probes[i], question) + radius_km(probes[j], question);
+      if (geo::distance(probes[i].place, probes[j].place).value <= reach_km * 1000) continue;
+      opponents[i].push_back(j);
+      opponents[j].push_back(i);
+    }
+  }
+  std::vector<locate::LandmarkNote> out;
+  for (std::size_t i = 0; i < probes.size(); ++i) {
+    const auto weaker = std::ranges::find_if(opponents[i], [&](std::size_t other) {
+      return opponents[other].size() <= opponents[i].size();
+    });
+    if (weaker == opponents[i].end()) continue;
+    out.push_back(
+        {probes[i].id, phrase::contradicts.format_all(opponents[i].size(), probes[*weaker].id)});
+  }
+  return out;
+}
 
 /// The host's clock sets the key's lifetime, and may differ this much from the network's.
 constexpr Millis clock_tolerance = minutes(5);
