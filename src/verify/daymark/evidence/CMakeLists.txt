@@ -5,9 +5,8 @@ daymark_library(evidence
     governor/governor_eat.cc governor/governor_explain.cc governor/governor_verdict.cc
     models/certificate_log.cc models/log_entry.cc models/model_bundle.cc
     models/model_certificate.cc models/model_files.cc models/model_hash.cc models/model_ignored.cc
-    models/model_material.cc models/model_proof.cc models/model_signing.cc models/model_verdict.cc
-    models/model_verification.cc models/timestamp_token.cc models/trusted_root.cc nvidia/appraisal.cc nvidia/chain.cc nvidia/comparison.cc nvidia/device_corim.cc
-    nvidia/device_identity.cc nvidia/device_words.cc nvidia/manifest.cc
+    models/model_material.cc models/model_proof.cc models/model_signing.cc models/model_verdict.cc models/timestamp_token.cc models/trusted_root.cc nvidia/appraisal.cc nvidia/chain.cc nvidia/comparison.cc nvidia/device_corim.cc
+    nvidia/device_identity.cc nvidia/device_words.cc
     nvidia/nvidia.cc nvidia/nvidia_root.cc nvidia/part_values.cc
     nvidia/reference.cc nvidia/report_words.cc nvidia/rim.cc nvidia/rim_root.cc
     nvidia/rim_verifier.cc nvidia/signed_message.cc nvidia/spdm_record.cc nvidia/spdm_report.cc nvidia/xml.cc

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_json.h"
 #include "daymark/evidence/evidence_text_internal.h"
@@ -16,20 +17,8 @@ namespace {
 /// Bytes that tell what a file is.
 constexpr std::size_t looked_at = 1024;
 
-bool is_space(Byte c) {
-  return c == ' ' || c == '\t' || c == '\r' || c == '\n';
-}
-
 bool is_hex_digit(Byte c) {
   return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F');
-}
-
-ByteView trimmed(ByteView text) {
-  while (!text.empty() && is_space(text.front()))
-    text = text.subspan(1);
-  while (!text.empty() && is_space(text.back()))
-    text = text.first(text.size() - 1);
-  return text;
 }
 
 Result<std::vector<EvidenceItem>> one_report(std::vector<Byte> report) {
@@ -52,11 +41,12 @@ EvidenceVerdict refusal(Error reason, UnixMillis as_of) {
 
 Result<std::vector<EvidenceItem>> parse_evidence_file(ByteView content) {
   // A raw report begins with the version of SPDM, 0x10 to 0x12: no character of text.
-  if (!content.empty() && content.front() <= 0x20 && !is_space(content.front())) {
+  if (!content.empty() && content.front() <= 0x20 &&
+      !ascii_whitespace.contains(text_of(content).front())) {
     return one_report({content.begin(), content.end()});
   }
   const std::string text = plain_text(content);
-  const ByteView inside = trimmed(bytes_of(text));
+  const ByteView inside = bytes_of(trim(text));
   if (inside.empty()) return fail(errc::evidence_form);
   if (inside.front() == '[' || inside.front() == '{') return parse_evidence_json(text_of(inside));
   if (!is_hex_digit(inside.front())) return fail(errc::evidence_form);
@@ -66,7 +56,7 @@ Result<std::vector<EvidenceItem>> parse_evidence_file(ByteView content) {
 
 bool is_reference_file(ByteView content) {
   const std::string text = plain_text(content.first(std::min(content.size(), looked_at)));
-  const ByteView inside = trimmed(bytes_of(text));
+  const ByteView inside = bytes_of(trim(text));
   return !inside.empty() && inside.front() == '<';
 }
 

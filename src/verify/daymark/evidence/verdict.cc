@@ -281,8 +281,6 @@ std::string_view name_of(Verdict verdict) {
 }
 
 std::string to_json(std::span<const EvidenceVerdict> verdicts) {
-  // File names may hold any byte; what isn't UTF-8 is replaced.
-  constexpr auto replace = ordered_json::error_handler_t::replace;
   if (verdicts.size() == 1) return print_json(json_of(verdicts.front()), 2);
   ordered_json items = ordered_json::array();
   for (const EvidenceVerdict& verdict : verdicts)

@@ -1,5 +1,5 @@
 daymark_library(geo
-  SOURCES border_notes.cc borders.cc cell.cc country.cc land.cc lat_lon.cc margin.cc place_names.cc polygon.cc region.cc zone.cc
+  SOURCES borders.cc cell.cc country.cc land.cc lat_lon.cc margin.cc place_names.cc polygon.cc region.cc zone.cc
   TESTS borders_test.cc cell_test.cc country_test.cc land_test.cc lat_lon_test.cc margin_test.cc place_names_test.cc polygon_test.cc region_test.cc sliver_test.cc zone_test.cc
   DEPENDS daymark::base
   PRIVATE_DEPENDS S2::s2 GeographicLib::GeographicLib nlohmann_json::nlohmann_json)

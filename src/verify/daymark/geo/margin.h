@@ -27,9 +27,6 @@ struct BorderData {
   BorderNotes notes;
 };
 
-/// A file that does not exist leaves the defaults. Errors: those of read_text and JsonNode.
-[[nodiscard]] Outcome<BorderNotes> load_border_notes(const std::string& borders_file);
-
 /// Its indexes are built on first use. Const members may be called from several threads.
 class Margin {
  public:

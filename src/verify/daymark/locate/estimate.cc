@@ -1,7 +1,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "daymark/locate/estimate_internal.h"
+#include "daymark/locate/verdict_internal.h"
 
 namespace daymark::locate {
 

@@ -171,7 +171,7 @@ std::string to_text(const FencePlan& plan, const FenceTask& task) {
       })) {
     out +=
         "Some sites lack beacons, and this plan has none for them. `daymark order fence compile` "
-"says what round trip they need.\n";
+        "says what round trip they need.\n";
   }
   return out;
 }

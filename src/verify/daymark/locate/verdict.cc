@@ -7,7 +7,6 @@
 #include <span>
 
 #include "daymark/locate/errors.h"
-#include "daymark/locate/estimate_internal.h"
 #include "daymark/locate/verdict_internal.h"
 
 namespace daymark::locate {

@@ -67,7 +67,8 @@ std::string_view colour_of(std::string_view state) {
 
 /// Draws numbered marks. Their labels are listed below the chart, so that they are never truncated.
 /// A mark outside the chart's time range appears only in that list.
-void draw_numbered_marks(SvgWriter& svg, const PlotArea& area, const TimeRange& range, std::span<const Mark> marks) {
+void draw_numbered_marks(SvgWriter& svg, const PlotArea& area, const TimeRange& range,
+                         std::span<const Mark> marks) {
   Pixel head{-100, 0};
   for (std::size_t i = 0; i < marks.size(); ++i) {
     if (!range.holds(marks[i].time)) continue;
@@ -76,17 +77,21 @@ void draw_numbered_marks(SvgWriter& svg, const PlotArea& area, const TimeRange& 
     svg.line(head, foot, R"(stroke="#33415c" stroke-dasharray="3 3")");
     svg.open_tooltip(marks[i].label[0]);
     svg.circle(head, 8, R"(fill="#33415c")");
-    svg.text({head.x, head.y + 3.5}, std::to_string(i + 1), R"(text-anchor="middle" fill="#fff" font-size="10")");
+    svg.text({head.x, head.y + 3.5}, std::to_string(i + 1),
+             R"(text-anchor="middle" fill="#fff" font-size="10")");
     svg.close_group();
   }
 }
 
-void draw_lane(SvgWriter& svg, const PlotArea& area, const TimeRange& range, const Lane& lane, double y_share) {
+void draw_lane(SvgWriter& svg, const PlotArea& area, const TimeRange& range, const Lane& lane,
+               double y_share) {
   for (const Span& span : lane.spans) {
     const Pixel begin = area.at(range.share(span.from), y_share);
     const double length = std::max(area.at(range.share(span.to), y_share).x - begin.x, 1.0);
-    svg.open_tooltip(fmt::format("{}: {} – {}", span.state, to_rfc3339(span.from), to_rfc3339(span.to)));
-    svg.rectangle({begin.x, begin.y - 8}, {length, 16}, fmt::format(R"(rx="2" fill="{}")", colour_of(span.state)));
+    svg.open_tooltip(
+        fmt::format("{}: {} – {}", span.state, to_rfc3339(span.from), to_rfc3339(span.to)));
+    svg.rectangle({begin.x, begin.y - 8}, {length, 16},
+                  fmt::format(R"(rx="2" fill="{}")", colour_of(span.state)));
     svg.close_group();
   }
 }
@@ -151,7 +156,8 @@ std::string throughput_svg(std::span<const Series> series, std::span<const Mark>
     for (const Point& point : series[i].points)
       line.push_back(area.at(range.share(point.time), point.value / highest));
     svg.open_tooltip(series[i].name);
-    svg.polyline(line, fmt::format(R"(fill="none" stroke="{}" stroke-width="1.6")", plot_colour(i)));
+    svg.polyline(line,
+                 fmt::format(R"(fill="none" stroke="{}" stroke-width="1.6")", plot_colour(i)));
     svg.close_group();
   }
   draw_numbered_marks(svg, area, range, marks);

@@ -254,8 +254,8 @@ class RequestJudge {
   Outcome<void> judge_history() {
     if (request_.history.empty()) return refuse(errc::release_history, "policy.charter");
     DAYMARK_TRY(const ChipHistory history,
-                read_history(request_.history, {*policy_.charter, request_.attestation,
-                                                          claims_, question_.now}));
+                read_history(request_.history,
+                             {*policy_.charter, request_.attestation, claims_, question_.now}));
     out_.trial_ = history.trial;
     DAYMARK_CHECK(judge_licence(history));
     DAYMARK_CHECK(judge_level(history));

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "daymark/workbook/errors.h"
-#include "daymark/workbook/grid_internal.h"
+#include "daymark/workbook/sheet_internal.h"
 #include "daymark/workbook/sheets.h"
 #include "daymark/workbook/workbook.h"
 

@@ -115,7 +115,6 @@ Result<void> check_log_body(const LogEntry& entry, const LoggedSignature& about)
   return fail(errc::sigstore_entry_kind, field::logged_signature);
 }
 
-
 std::unexpected<Error> entry_fails(Errc code) {
   return fail(code, field::logged_signature);
 }

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "daymark/evidence/models/model_files.h"
+#include "daymark/evidence/models/model_signing.h"
 
 namespace daymark::evidence {
 
@@ -44,5 +45,9 @@ class Descriptor {
 
 /// Opens part after part. Errors: errc::model_symlink, errc::model_missing.
 [[nodiscard]] Outcome<Descriptor> open_beneath(const std::string& folder, const std::string& name);
+
+/// The signer's paths to leave out, with the bundle where it lies within the model.
+[[nodiscard]] std::vector<std::string> with_bundle(const ModelPlace& place,
+                                                   std::vector<std::string> ignored);
 
 }  // namespace daymark::evidence

@@ -8,7 +8,7 @@
 #include "daymark/crypto/errors.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_ignored.h"
-#include "daymark/evidence/models/model_verdict_internal.h"
+#include "daymark/evidence/models/model_open_internal.h"
 #include "daymark/evidence/pki/openssl_internal.h"
 
 namespace daymark::evidence {

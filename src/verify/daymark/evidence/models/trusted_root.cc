@@ -27,7 +27,8 @@ Result<TrustedSpan> read_span(const json& value) {
   const auto from = time_field(value, "start");
   const auto until = time_field(value, "end");
   // A bound that cannot be read must not be treated as a missing one.
-  if ((!from && value.contains("start")) || (!until && value.contains("end"))) return root_refused();
+  if ((!from && value.contains("start")) || (!until && value.contains("end")))
+    return root_refused();
   if (from) out.from = *from;
   if (until) out.until = *until;
   return out;
@@ -96,7 +97,8 @@ Result<void> read_authorities(const json& document, const char* name,
 Result<TrustedRoot> parse_trusted_root(std::string_view text) {
   if (text.size() > trusted_root_max) return root_refused();
   DAYMARK_TRY(const json document, parse_json(text));
-  const bool form = document.is_object() && text_field(document, "mediaType").starts_with(root_type);
+  const bool form =
+      document.is_object() && text_field(document, "mediaType").starts_with(root_type);
   if (!form) return root_refused();
   TrustedRoot out;
   DAYMARK_CHECK(read_logs(document, "tlogs", out.logs, out));

@@ -10,7 +10,7 @@
 #include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/appraisal_internal.h"
-#include "daymark/evidence/nvidia/manifest_internal.h"
+#include "daymark/evidence/nvidia/part_values_internal.h"
 
 namespace daymark::evidence {
 

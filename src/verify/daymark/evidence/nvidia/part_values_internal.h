@@ -1,5 +1,5 @@
-// Values of a device's parts as CoRIM and concise evidence state them: environment, key, digests,
-// security version, raw value (draft-ietf-rats-corim §5.1.4).
+// The measurements of a device's parts, from a CoRIM (draft-ietf-rats-corim §5.1.4) or from the
+// manifest in an SPDM report (TCG DICE Concise Evidence Binding for SPDM).
 #pragma once
 
 #include <cstdint>
@@ -7,6 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "daymark/evidence/nvidia/chain.h"
+#include "daymark/evidence/nvidia/spdm_report.h"
 #include "daymark/evidence/tokens/cbor_tree.h"
 
 namespace daymark::evidence {
@@ -38,5 +40,11 @@ struct PartValue {
 
 /// An array of [environment, [+ measurement]]. Errors: errc::corim_form with the offset.
 [[nodiscard]] Result<std::vector<PartValue>> read_part_values(const CborItem& triples);
+
+/// The parts that block 253 names, with the values of the blocks that it points to, and the
+/// firmware that the report key's certificate names. A part whose block is missing has no value.
+/// Errors: errc::rim_manifest where there is none; those of CborTree::parse, errc::corim_form.
+[[nodiscard]] Result<std::vector<PartValue>> stated_parts(const SpdmReport& report,
+                                                          const CertifiedDevice& device);
 
 }  // namespace daymark::evidence

@@ -22,5 +22,4 @@ struct RimParts {
 /// Errors: those of read_rim.
 [[nodiscard]] Result<RimParts> read_rim_parts(const xml::Document& document);
 
-
 }  // namespace daymark::evidence

@@ -6,8 +6,8 @@
 #include <openssl/x509v3.h>
 
 #include "daymark/evidence/errors.h"
-#include "daymark/evidence/pki/ecdsa_internal.h"
 #include "daymark/evidence/pki/certificate_internal.h"
+#include "daymark/evidence/pki/ecdsa_internal.h"
 
 namespace daymark::evidence {
 

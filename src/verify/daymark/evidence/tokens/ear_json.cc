@@ -176,8 +176,7 @@ Result<Ear> read_ear_json(std::string_view claims) {
   DAYMARK_TRY(const EarNames* const names, spelling_of(*document));
   DAYMARK_CHECK(json_head(*document, *names, out));
   const json& submodules = json_field(*document, "submods");
-  if (!submodules.is_object() || submodules.empty() ||
-      submodules.size() > ear_submodules_max) {
+  if (!submodules.is_object() || submodules.empty() || submodules.size() > ear_submodules_max) {
     return ear_json_refused();
   }
   // Draft 04 has a status over all as well.

@@ -36,8 +36,7 @@ std::vector<KeyHint> key_hints_in(const Result<Jwt>& jwt, const Result<CoseMessa
   std::vector<KeyHint> out;
   if (jwt) {
     const nlohmann::json header = parse_json(jwt->header).value_or(nullptr);
-    out.push_back({text_field(header, "kid"),
-                   text_field(header, "alg")});
+    out.push_back({text_field(header, "kid"), text_field(header, "alg")});
   }
   if (!cose) return out;
   for (const CoseSignature& signature : cose->signatures) {

@@ -9,10 +9,10 @@
 #include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/pki/der_internal.h"
+#include "daymark/evidence/pki/ecdsa_internal.h"
 #include "daymark/evidence/pki/public_key_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
 #include "daymark/evidence/tpm/tpm_hash_internal.h"
-#include "daymark/evidence/pki/ecdsa_internal.h"
 
 namespace daymark::evidence {
 
@@ -261,7 +261,8 @@ Result<std::uint16_t> TpmKey::verify(ByteView message, ByteView signature) const
     return fail(reason_of_form(signature), field::tpm_signed_part);
   }
   const std::vector<Byte> der = parts_->rsa ? std::vector<Byte>() : ecdsa_sequence(pair.r, pair.s);
-  const bool good = signature_verifies(parts_->key.get(), tpm_hash(hash), message, parts_->rsa ? rsa : der);
+  const bool good =
+      signature_verifies(parts_->key.get(), tpm_hash(hash), message, parts_->rsa ? rsa : der);
   return good ? Result<std::uint16_t>(hash) : fail(errc::tpm_signature, field::tpm_signed_part);
 }
 

@@ -5,9 +5,9 @@
 
 #include "daymark/crypto/ports.h"
 #include "daymark/evidence/errors.h"
+#include "daymark/evidence/pki/ecdsa_internal.h"
 #include "daymark/evidence/pki/public_key_internal.h"
 #include "daymark/evidence/tpm/tpm_fields_internal.h"
-#include "daymark/evidence/pki/ecdsa_internal.h"
 #include "daymark/evidence/tpm/tpm_hash_internal.h"
 
 namespace daymark::evidence {
@@ -37,7 +37,7 @@ Result<TpmAttest> AttestationKey::open(const TpmSigned& statement, ByteView nonc
   DAYMARK_TRY(const TpmAttest attest, parse_tpm_attest(statement.attest));
   DAYMARK_TRY(const TpmSignature signature, parse_tpm_signature(statement.signature));
   if (!signature_verifies(p256_key(parsed_).get(), tpm_hash(tpm_alg::sha256), statement.attest,
-                        ecdsa_sequence(signature.r, signature.s))) {
+                          ecdsa_sequence(signature.r, signature.s))) {
     return fail(errc::tpm_signature);
   }
   // Primary under the endorsement hierarchy: nothing else of the TPM could vouch under this name.

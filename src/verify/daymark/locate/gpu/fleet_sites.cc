@@ -5,8 +5,8 @@
 #include <map>
 
 #include "daymark/base/text.h"
-#include "daymark/locate/estimate_internal.h"
 #include "daymark/locate/matrix.h"
+#include "daymark/locate/verdict_internal.h"
 
 namespace daymark::locate {
 

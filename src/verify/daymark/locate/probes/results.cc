@@ -1,18 +1,21 @@
 // Reads the results, probes and measurement definitions of RIPE Atlas and Globalping.
 #include "daymark/locate/probes/results.h"
+
 #include <algorithm>
+#include <array>
 #include <ranges>
+
+#include <arpa/inet.h>
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
+
+#include "daymark/base/encode.h"
 #include "daymark/base/input/encoding.h"
 #include "daymark/base/text.h"
+#include "daymark/base/time.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/matrix.h"
-#include <array>
-#include <arpa/inet.h>
-#include <nlohmann/json.hpp>
-#include "daymark/base/encode.h"
 #include "daymark/locate/probes/dns.h"
-#include "daymark/base/time.h"
 
 namespace daymark::probes {
 
@@ -55,8 +58,6 @@ void add_probe(const Probe& probe, ProbeResults& out) {
   const double apart_km = geo::distance(*known.place, *probe.place).value / 1000;
   known.margin_km = std::max(known.margin_km, apart_km + probe.margin_km);
 }
-
-
 
 /// Atlas moves the published location of a probe by up to 400 m.
 constexpr double atlas_margin_km = 1;
@@ -125,8 +126,6 @@ Outcome<void> read_atlas_dns(const JsonNode& entry, ProbeResult& out) {
   return {};
 }
 
-
-
 Outcome<void> read_atlas_result(const JsonNode& entry, ProbeResults& out) {
   constexpr std::array<std::string_view, 2> types{"dns", "ping"};
   ProbeResult result;
@@ -162,7 +161,6 @@ Outcome<void> read_atlas_measurement(const JsonNode& entry, ProbeResults& out) {
   known = known && draws;
   return {};
 }
-
 
 Outcome<UnixMillis> time_at(const JsonNode& object, std::string_view name) {
   DAYMARK_TRY(const JsonNode field, object.at(name));
@@ -226,8 +224,6 @@ std::string challenge_of_measurement(const JsonNode& entry) {
   return request ? challenge_in_path(label_at(*request, "path").value_or("")) : std::string();
 }
 
-
-
 Outcome<void> read_globalping_measurement(const JsonNode& entry, ProbeResults& out) {
   constexpr std::array<std::string_view, 2> types{"http", "ping"};
   ProbeResult shared;
@@ -251,7 +247,6 @@ Outcome<void> read_globalping_measurement(const JsonNode& entry, ProbeResults& o
     DAYMARK_CHECK(read_globalping_test(test, shared, out));
   return {};
 }
-
 
 Outcome<void> read_entry(const JsonNode& entry, ProbeResults& out) {
   if (!entry.is_object()) return entry.error("This is not a JSON object");
