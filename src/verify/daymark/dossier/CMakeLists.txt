@@ -1,9 +1,9 @@
 daymark_library(dossier
-  SOURCES answers.cc examine/bundle_facts.cc context.cc dossier.cc dossier_print.cc evidence_directory.cc examination.cc examine/examine_bundle.cc
-    examine/examine_charter.cc examine/examine_cloud.cc examine/examine_egress.cc examine/examine_host_audit.cc examine/examine_model.cc examine/examine_reports.cc examine/examine_signed.cc examine/examine_usage.cc exhibit.cc
-    fields.cc examine/firmware_findings.cc form.cc examine/history.cc inputs.cc examine/machine_notes.cc manifest.cc page.cc page_annexes.cc page_cover.cc page_lines.cc
-    page_states.cc examine/places.cc prompts.cc proof.cc examine/recognise.cc reply.cc request.cc statements.cc examine/stocktake_findings.cc examine/stocktakes.cc subject.cc summary.cc
-    todo_page.cc examine/verdicts.cc verify_page.cc
+  SOURCES answers.cc context.cc dossier.cc dossier_print.cc evidence_directory.cc examination.cc examine/examine_bundle.cc
+    examine/examine_cloud.cc examine/examine_egress.cc examine/examine_host_audit.cc examine/examine_reports.cc examine/examine_signed.cc examine/examine_usage.cc exhibit.cc
+    fields.cc form.cc inputs.cc manifest.cc page.cc
+    prompts.cc proof.cc examine/recognise.cc reply.cc request.cc statements.cc examine/stocktake_findings.cc examine/stocktakes.cc subject.cc summary.cc
+    todo_page.cc
   TESTS ../evidence/cvm/platform_testing.cc cloud_test.cc
     dossier_test.cc form_test.cc examine/history_test.cc inputs_test.cc page_test.cc reply_test.cc request_test.cc subject_test.cc use_test.cc
   DEPENDS daymark::base daymark::evidence daymark::locate daymark::usage daymark::bundle daymark::report daymark::egress_record daymark::inventory_stocktake

@@ -12,9 +12,9 @@ namespace daymark::dossier {
 
 namespace {
 
+using internal::checked_text_field;
 using internal::date_field;
 using internal::Presence;
-using internal::text_field;
 using internal::translated_field;
 
 constexpr std::string_view first_answers_format = "daymark answers v1";
@@ -101,14 +101,14 @@ Outcome<Answers> parse_answers(std::string_view text, const std::string& subject
     DAYMARK_CHECK(internal::check_format(node, internal::answers_format));
   DAYMARK_CHECK(node.has_only(answers_fields));
   Answers out;
-  DAYMARK_TRY(out.form, text_field(node, "form", Presence::optional));
+  DAYMARK_TRY(out.form, checked_text_field(node, "form", Presence::optional));
   DAYMARK_TRY(out.answers, read_section(node, "answers", file));
   DAYMARK_TRY(out.not_applicable, read_section(node, "not_applicable", file));
   DAYMARK_TRY(out.explanations, read_section(node, "explanations", file));
   for (const WrittenAnswer& one : out.not_applicable)
     DAYMARK_CHECK(check_inapplicable(node, one.clause));
   if (out.answers.empty() && out.not_applicable.empty() && out.explanations.empty()) return out;
-  DAYMARK_TRY(out.by, text_field(node, "by"));
+  DAYMARK_TRY(out.by, checked_text_field(node, "by"));
   DAYMARK_TRY(out.date, date_field(node));
   return out;
 }

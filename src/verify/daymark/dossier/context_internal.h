@@ -7,17 +7,43 @@
 #include <string>
 #include <vector>
 
-#include "daymark/dossier/examine/firmware_findings_internal.h"
 #include "daymark/dossier/subject_internal.h"
 #include "daymark/egress/allow_list.h"
 #include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/device_history.h"
+#include "daymark/evidence/verdict.h"
 #include "daymark/evidence/verify.h"
+#include "daymark/inventory/firmware/comparison.h"
 #include "daymark/inventory/stocktake/claims.h"
+#include "daymark/inventory/stocktake/compare.h"
 #include "daymark/inventory/stocktake/image/firmware_history.h"
 #include "daymark/inventory/stocktake/server_contents.h"
 
 namespace daymark::dossier::internal {
+
+/// The exhibits that it is given must stay in place until finish().
+class FirmwareFindings {
+ public:
+  explicit FirmwareFindings(const ExamineOptions& options) : options_(options) {}
+
+  /// A GPU outside the dossier's subject still counts towards the majority.
+  void add_gpu(const stocktake::GpuResult& gpu, const std::string& name, Exhibit& stocktake);
+  void add_list(ByteView content, Exhibit& out);
+
+  /// Adds the findings for the check `same-firmware` to the stocktakes.
+  void finish() const;
+
+ private:
+  [[nodiscard]] Exhibit& exhibit_of(const measurements::Report& report) const;
+  void add_findings(const measurements::Group& group) const;
+
+  const ExamineOptions& options_;
+  std::vector<measurements::Report> reports_;
+  std::map<std::string, Exhibit*> stocktakes_;  ///< By file name.
+  stocktake::MeasurementPool pool_;
+  measurements::MeasurementList list_;
+  std::vector<std::string> list_files_;
+};
 
 /// A file that is needed to verify others, such as a chain, a signature or reference values.
 class SupportingFile {
@@ -126,5 +152,29 @@ class FindingMerger {
 
 /// Appends an option and its file to the exhibit's command, and records that the file is needed.
 void name_file(Exhibit& out, std::string_view option, const std::string& file);
+
+/// Adds the findings of a GPU's report for the checks `genuine` and `firmware`.
+void add_device_findings(const evidence::EvidenceVerdict& verdict, FindingMerger& merger);
+
+/// Converts the result of a comparison with reference values.
+[[nodiscard]] Bearing bearing_of_known(const evidence::Answer& known);
+
+/// For example, "GH100 A01 GSP BROM, driver 550.90.07, VBIOS 96.00.9F.00.01". It is empty if the
+/// device is unknown.
+[[nodiscard]] std::string words_of(const evidence::EvidenceVerdict& verdict);
+
+/// The declared location, and the beacons and challenges that the reader trusts.
+[[nodiscard]] stocktake::ReaderChoices reader_choices_of(const ExamineOptions& options);
+
+struct MeasuredPlace {
+  Errc reason{};
+  Translated sentence;
+  evidence::Basis basis = evidence::Basis::not_shown();
+};
+
+/// Without a declared location, the region is named but shows nothing.
+[[nodiscard]] MeasuredPlace measured_place_of(const locate::Location& location);
+
+void add_place_findings(const stocktake::StocktakeResult& result, Exhibit& out);
 
 }  // namespace daymark::dossier::internal

@@ -9,7 +9,6 @@
 #include "daymark/base/time.h"
 #include "daymark/dossier/dossier.h"
 #include "daymark/dossier/phrases_internal.h"
-#include "daymark/dossier/reply.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/evidence/basis.h"
 

@@ -33,7 +33,8 @@ Outcome<void> check_format(const JsonNode& object, std::string_view format) {
   return {};
 }
 
-Outcome<std::string> text_field(const JsonNode& object, std::string_view name, Presence presence) {
+Outcome<std::string> checked_text_field(const JsonNode& object, std::string_view name,
+                                        Presence presence) {
   constexpr std::size_t bytes_max = 8192;
   if (presence == Presence::optional && !object.has(name)) return std::string();
   DAYMARK_TRY(const JsonNode field, object.at(name));
@@ -51,7 +52,7 @@ Outcome<Translated> translated_field(const JsonNode& object, std::string_view na
                                      Presence presence) {
   const std::optional<JsonNode> field = object.find(name);
   if (!field || !field->is_object()) {
-    DAYMARK_TRY(const std::string text, text_field(object, name, presence));
+    DAYMARK_TRY(const std::string text, checked_text_field(object, name, presence));
     return in_every_language(text);
   }
   const auto& tags = language_tags;
@@ -62,7 +63,7 @@ Outcome<Translated> translated_field(const JsonNode& object, std::string_view na
           "\"{}.{}\" is missing: give en, zh-Hans and zh-Hant, or one text for all languages", name,
           tags.at(i)));
     }
-    DAYMARK_TRY(out.at(i), text_field(*field, tags.at(i)));
+    DAYMARK_TRY(out.at(i), checked_text_field(*field, tags.at(i)));
   }
   DAYMARK_CHECK(field->has_only(tags));
   return out;
@@ -70,7 +71,7 @@ Outcome<Translated> translated_field(const JsonNode& object, std::string_view na
 
 Outcome<std::string> date_field(const JsonNode& object) {
   constexpr std::size_t date_size = 10;
-  DAYMARK_TRY(std::string out, text_field(object, "date"));
+  DAYMARK_TRY(std::string out, checked_text_field(object, "date"));
   if (out.size() == date_size && from_rfc3339(out + "T00:00:00Z")) return out;
   return object.error("\"date\" must be a date such as 2026-01-15, not " + out);
 }

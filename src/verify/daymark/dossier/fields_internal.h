@@ -25,8 +25,8 @@ enum class Presence : bool { optional, required };
 
 /// Reads text that is not empty and has no control characters except newlines. An optional field
 /// that is missing gives an empty string.
-[[nodiscard]] Outcome<std::string> text_field(const JsonNode& object, std::string_view name,
-                                              Presence presence = Presence::required);
+[[nodiscard]] Outcome<std::string> checked_text_field(const JsonNode& object, std::string_view name,
+                                                      Presence presence = Presence::required);
 
 /// Reads one text for all languages, or an object with the fields en, zh-Hans and zh-Hant.
 [[nodiscard]] Outcome<Translated> translated_field(const JsonNode& object, std::string_view name,

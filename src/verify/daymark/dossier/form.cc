@@ -14,9 +14,9 @@ namespace daymark::dossier {
 
 namespace {
 
+using internal::checked_text_field;
 using internal::date_field;
 using internal::Presence;
-using internal::text_field;
 using internal::translated_field;
 
 constexpr std::size_t clauses_max = 256;
@@ -39,7 +39,7 @@ bool is_form_word(std::string_view text) {
 }
 
 Outcome<std::string> read_word(const JsonNode& node, const char* name) {
-  DAYMARK_TRY(std::string out, text_field(node, name));
+  DAYMARK_TRY(std::string out, checked_text_field(node, name));
   if (is_form_word(out)) return out;
   return node.error(
       fmt::format("\"{}\" must have 1 to {} characters from a to z, digits, '.', '_' and '-'", name,
@@ -49,9 +49,9 @@ Outcome<std::string> read_word(const JsonNode& node, const char* name) {
 Outcome<Source> read_source(const JsonNode& node) {
   DAYMARK_CHECK(node.has_only(source_fields));
   Source out;
-  DAYMARK_TRY(out.title, text_field(node, "title"));
+  DAYMARK_TRY(out.title, checked_text_field(node, "title"));
   DAYMARK_TRY(out.date, date_field(node));
-  DAYMARK_TRY(out.address, text_field(node, "address"));
+  DAYMARK_TRY(out.address, checked_text_field(node, "address"));
   const bool is_web = out.address.starts_with("https://") || out.address.starts_with("http://");
   if (!is_web || out.address.contains(' ')) {
     return node.error("\"address\" must begin with https:// and contain no spaces");
@@ -88,9 +88,9 @@ Outcome<Clause> read_clause(const JsonNode& node) {
   DAYMARK_CHECK(node.has_only(clause_fields));
   Clause out;
   DAYMARK_TRY(out.id, read_word(node, "id"));
-  DAYMARK_TRY(out.where, text_field(node, "where", Presence::optional));
+  DAYMARK_TRY(out.where, checked_text_field(node, "where", Presence::optional));
   DAYMARK_TRY(out.text, translated_field(node, "text"));
-  DAYMARK_TRY(out.quote, text_field(node, "quote", Presence::optional));
+  DAYMARK_TRY(out.quote, checked_text_field(node, "quote", Presence::optional));
   DAYMARK_TRY(out.note, translated_field(node, "note", Presence::optional));
   DAYMARK_TRY(out.proof, read_proofs(node));
   return out;

@@ -70,11 +70,12 @@ Outcome<std::string> name_in_evidence(const std::string& option, const std::stri
   return name;
 }
 
-}  // namespace
-
+/// True for a name such as "h20-buyers", and false for a path.
 bool is_built_in_form(const std::string& name) {
   return !name.contains('/') && !name.ends_with(".json");
 }
+
+}  // namespace
 
 Outcome<Form> load_form(const std::string& name, const std::string& directory) {
   if (!is_built_in_form(name)) return form_at(name);

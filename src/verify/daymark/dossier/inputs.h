@@ -11,9 +11,6 @@
 
 namespace daymark::dossier {
 
-/// True for a name such as "h20-buyers", and false for a path.
-[[nodiscard]] bool is_built_in_form(const std::string& name);
-
 /// Loads a form by path or, from `directory`, by name. Errors: errc::dossier_form_unknown, and
 /// those of read_text() and parse_form().
 [[nodiscard]] Outcome<Form> load_form(const std::string& name, const std::string& directory);

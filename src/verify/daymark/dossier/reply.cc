@@ -1,5 +1,3 @@
-#include "daymark/dossier/reply.h"
-
 #include <algorithm>
 #include <map>
 

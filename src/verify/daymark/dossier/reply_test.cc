@@ -1,6 +1,4 @@
 // The answers on the cover, checks that are not applicable, and explained differences.
-#include "daymark/dossier/reply.h"
-
 #include <gtest/gtest.h>
 
 #include "daymark/dossier/dossier_testing.h"

@@ -6,9 +6,10 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "daymark/dossier/page_internal.h"
 #include "daymark/dossier/phrases_internal.h"
 #include "daymark/dossier/statements_internal.h"
+#include "daymark/dossier/summary.h"
+#include "daymark/report/page.h"
 
 namespace daymark::dossier {
 
@@ -24,8 +25,8 @@ std::string item_html(const std::string& html) {
 std::string todo_section(const Translated& title, const std::string& items,
                          const Translated& advice = {}) {
   if (items.empty()) return {};
-  return internal::heading(title) + "<p>" + translated_html(advice) + "</p><ul>" + items +
-         "</ul>\n";
+  return report::heading_html(translated_html(title)) + "<p>" + translated_html(advice) +
+         "</p><ul>" + items + "</ul>\n";
 }
 
 std::string file_item(const Exhibit& exhibit, const std::string& html) {

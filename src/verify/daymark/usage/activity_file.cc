@@ -4,7 +4,6 @@
 #include <optional>
 
 #include "daymark/usage/append_internal.h"
-#include "daymark/usage/file_parts_internal.h"
 
 namespace daymark::usage {
 

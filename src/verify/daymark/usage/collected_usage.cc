@@ -195,10 +195,4 @@ Outcome<void> CollectedUsage::read_labels(const std::string& installation_file,
   return {};
 }
 
-Outcome<JobLabels> read_all_labels(const std::string& installation_file, const LabelFiles& files) {
-  CollectedUsage out;
-  DAYMARK_CHECK(out.read_labels(installation_file, files));
-  return std::move(out.labels);
-}
-
 }  // namespace daymark::usage

@@ -32,7 +32,8 @@ struct CollectedUsage {
                                         const std::optional<Month>& month = {});
 
   /// Sets `labels` and `label_input`. If GPUs have been read, it leaves out the installation's
-  /// labels that none of their records has. Errors: those of read_all_labels().
+  /// labels that none of their records has. Errors: errc::file_not_opened if `files.labels` does
+  /// not exist, and those of read_job_labels() and read_sacct().
   [[nodiscard]] Outcome<void> read_labels(const std::string& installation_file,
                                           const LabelFiles& files);
 
@@ -60,10 +61,5 @@ struct CollectedUsage {
   [[nodiscard]] Result<Comparisons> compare_with(Accounting& accounting,
                                                  const std::string& month) const;
 };
-
-/// Reads the installation's labels and adds those from `files`. Errors: errc::file_not_opened if
-/// `files.labels` does not exist, and those of read_job_labels() and read_sacct().
-[[nodiscard]] Outcome<JobLabels> read_all_labels(const std::string& installation_file,
-                                                 const LabelFiles& files);
 
 }  // namespace daymark::usage

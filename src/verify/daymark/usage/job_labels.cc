@@ -10,7 +10,6 @@
 #include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/usage/append_internal.h"
-#include "daymark/usage/file_parts_internal.h"
 
 namespace daymark::usage {
 

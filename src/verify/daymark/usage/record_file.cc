@@ -5,7 +5,6 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/usage/append_internal.h"
-#include "daymark/usage/file_parts_internal.h"
 
 namespace daymark::usage {
 

@@ -4,9 +4,9 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/examine/stocktakes_internal.h"
-#include "daymark/dossier/examine/verdicts_internal.h"
 #include "daymark/dossier/phrases_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 

@@ -19,8 +19,8 @@ using AuditJson = nlohmann::json;
 /// Returns the array with this name, or an empty one.
 const AuditJson& list_in(const AuditJson& object, const char* name) {
   static const AuditJson none = AuditJson::array();
-  const bool has = object.is_object() && object.contains(name) && object.at(name).is_array();
-  return has ? object.at(name) : none;
+  const AuditJson& value = json_field(object, name);
+  return value.is_array() ? value : none;
 }
 
 std::size_t vulnerable_versions(const AuditJson& audit) {
@@ -29,16 +29,12 @@ std::size_t vulnerable_versions(const AuditJson& audit) {
       [](const AuditJson& version) { return !list_in(version, "vulnerabilities").empty(); }));
 }
 
-std::string text_in(const AuditJson& object, const char* name) {
-  return object.is_object() ? required_text_field(object, name).value_or("") : "";
-}
-
 KnownVulnerability vulnerability_of(const AuditJson& version, const AuditJson& entry) {
   std::vector<std::string> ids;
   for (const AuditJson& id : list_in(entry, "ids"))
     if (id.is_string()) ids.push_back(id.get<std::string>());
-  return {text_in(version, "component"), text_in(version, "version"), std::move(ids),
-          text_in(entry, "before"), text_in(entry, "source")};
+  return {text_field(version, "component"), text_field(version, "version"), std::move(ids),
+          text_field(entry, "before"), text_field(entry, "source")};
 }
 
 std::vector<KnownVulnerability> vulnerabilities_in(const AuditJson& audit) {
@@ -52,9 +48,8 @@ std::vector<KnownVulnerability> vulnerabilities_in(const AuditJson& audit) {
 
 Serials serials_in(const AuditJson& audit) {
   Serials out;
-  if (!audit.contains("driver")) return out;
-  for (const AuditJson& device : list_in(audit.at("driver"), "devices"))
-    out.insert(name_of_accelerator(text_in(device, "serial"), text_in(device, "uuid")));
+  for (const AuditJson& device : list_in(json_field(audit, "driver"), "devices"))
+    out.insert(name_of_accelerator(text_field(device, "serial"), text_field(device, "uuid")));
   out.erase("");
   return out;
 }
@@ -62,8 +57,7 @@ Serials serials_in(const AuditJson& audit) {
 /// Lists the management functions that are permitted, running or listening, not merely installed.
 std::string open_functions(const AuditJson& audit) {
   WordCount out;
-  if (!audit.contains("management")) return {};
-  for (const AuditJson& function : list_in(audit.at("management"), "functions")) {
+  for (const AuditJson& function : list_in(json_field(audit, "management"), "functions")) {
     const auto name = required_text_field(function, "name");
     const auto state = required_text_field(function, "state");
     if (name && state && *state != "present") {
@@ -84,23 +78,23 @@ report::Translated audit_in_words(const AuditJson& audit) {
 
 /// Cites only counts, because the name of a control says little about what it does.
 void add_driver_summary(const AuditJson& audit, Translated& out) {
-  const AuditJson driver = audit.value("driver_interface", AuditJson());
-  const std::string version = text_in(driver, "version");
+  const AuditJson& driver = json_field(audit, "driver_interface");
+  const std::string version = text_field(driver, "version");
   if (version.empty()) return;
-  const AuditJson counts = driver.value("counts", AuditJson());
+  const AuditJson& counts = json_field(driver, "counts");
   if (!counts.is_object()) return add_line(out, phrase::driver_unlisted.format_all(version));
   const auto count = [&](const char* name) {
-    const AuditJson value = counts.value(name, AuditJson());
+    const AuditJson& value = json_field(counts, name);
     return value.is_number_unsigned() ? print_json(value) : "?";
   };
   add_line(out, phrase::driver_counts.format_all(version, count("controls"), count("to_firmware"),
                                                  count("calls"), count("events")));
-  if (const AuditJson changes = driver.value("changes", AuditJson()); changes.is_object()) {
+  if (const AuditJson& changes = json_field(driver, "changes"); changes.is_object()) {
     add_line(out, phrase::driver_changes.format_all(
-                      text_in(changes, "since"), list_in(changes, "added").size(),
+                      text_field(changes, "since"), list_in(changes, "added").size(),
                       list_in(changes, "removed").size(), list_in(changes, "changed").size()));
   }
-  if (text_in(driver, "module") != "open") add_line(out, phrase::driver_maybe_closed);
+  if (text_field(driver, "module") != "open") add_line(out, phrase::driver_maybe_closed);
   add_line(out, phrase::driver_limit);
 }
 
@@ -114,7 +108,7 @@ void examine_host_audit(const evidence::NamedContent& file, Context& context, Ex
   add_driver_summary(*audit, finding.words);
   const Serials serials = serials_in(*audit);
   if (!serials.empty()) context.equipment.add_host("", serials);
-  const UnixMillis time = from_rfc3339(text_in(*audit, "time")).value_or(UnixMillis{});
+  const UnixMillis time = time_field(*audit, "time").value_or(UnixMillis{});
   support(finding, serials.empty() ? Serials{unnamed_accelerator} : serials,
           evidence::Basis::reported(evidence::Source::host, Level::declared, time));
   out.vulnerabilities = vulnerabilities_in(*audit);

@@ -2,14 +2,16 @@
 // dossier, so it counts as reported at best.
 #include <algorithm>
 
+#include <fmt/format.h>
+
 #include "daymark/base/hex.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/examine/verdicts_internal.h"
 #include "daymark/evidence/host_identity.h"
+#include "daymark/evidence/models/model_signing.h"
 #include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::dossier::internal {
-
 namespace {
 
 using evidence::EvidenceVerdict;
@@ -107,7 +109,7 @@ void finish(const Outcome<EvidenceVerdict>& verdict, Proof proof, const KeySearc
   }
   out.findings.push_back(std::move(finding));
   if (trial.key() == nullptr) return;
-  name_file(out, proof == Proof::host ? "--ak" : "--key", trial.key()->file);
+  name_file(out, proof == Proof::host ? "--ak" : "--signer", trial.key()->file);
 }
 
 std::string described(const evidence::HostDescription& host) {
@@ -194,7 +196,7 @@ void examine_governor(const NamedContent& file, const Context& context, Exhibit&
     auto known = context.verifier.verify(file, question);
     if (!known || known->front().genuine.finding != evidence::Finding::held) continue;
     verdicts = std::move(known);
-    out.command += " --chip " + to_hex(chip.view());
+    out.command += " --gpu " + to_hex(chip.view());
     break;
   }
   if (!verdicts) {
@@ -208,6 +210,30 @@ void examine_governor(const NamedContent& file, const Context& context, Exhibit&
     if (part.kind == "nvidia-spdm") add_device_findings(part, merger);
   }
   out.findings = std::move(merger).finish();
+}
+
+void examine_model(const evidence::NamedContent& file, const Context& context, Exhibit& out) {
+  for (const TrustedKey& key : context.options.trust.keys) {
+    const auto read = evidence::VerifyingKey::from_text(text_of(key.content));
+    if (!read) continue;
+    evidence::ModelTrust trust;
+    trust.key = *read;
+    trust.as_of = context.options.as_of;
+    const auto signed_model = evidence::verify_model_bundle(text_of(file.content), trust);
+    if (!signed_model) continue;
+    const evidence::ModelStatement& model = signed_model->statement();
+    Finding finding =
+        finding_of(Proof::model, Bearing::declares, errc::dossier_model, Level::host_signed);
+    finding.words = in_every_language(fmt::format("{}: {}, SHA-256 {}", model.name,
+                                                  model.resources.size(), to_hex(model.digest)));
+    support(finding, context.equipment.subject(),
+            evidence::Basis::reported(evidence::Source::third_party, Level::host_signed, {}));
+    out.findings.push_back(std::move(finding));
+    out.command = "daymark verify model MODEL --model-signature " + shell_word(file.name);
+    name_file(out, "--signer", key.file);
+    return;
+  }
+  out.findings.push_back(finding_of(Proof::model, Bearing::open, errc::dossier_unchecked));
 }
 
 }  // namespace daymark::dossier::internal

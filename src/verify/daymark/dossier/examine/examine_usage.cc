@@ -76,7 +76,7 @@ void examine_usage(const NamedContent& file, const Context& context, Exhibit& ou
   finding.words = in_every_language(hours_by_month(*proof));
   finding.by = trusted ? "" : ids_of(*proof);
   out.findings.push_back(std::move(finding));
-  if (trusted) out.command += " --chip " + all_ids_of(*proof);
+  if (trusted) out.command += " --trust-gpu " + all_ids_of(*proof);
 }
 
 }  // namespace daymark::dossier::internal

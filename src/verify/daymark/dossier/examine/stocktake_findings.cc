@@ -6,18 +6,64 @@
 #include <fmt/format.h>
 
 #include "daymark/base/text.h"
+#include "daymark/crypto/key_file.h"
+#include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
-#include "daymark/dossier/examine/places_internal.h"
 #include "daymark/dossier/examine/stocktakes_internal.h"
-#include "daymark/dossier/examine/verdicts_internal.h"
 #include "daymark/dossier/phrases_internal.h"
 #include "daymark/evidence/cvm/errors.h"
+#include "daymark/inventory/firmware/comparison_print.h"
+#include "daymark/inventory/firmware/errors.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/image/errors.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/totals.h"
 
 namespace daymark::dossier::internal {
+
+stocktake::ReaderChoices reader_choices_of(const ExamineOptions& options) {
+  stocktake::ReaderChoices out;
+  if (options.place) out.query.zone = options.place->zone;
+  out.place_names =
+      options.place_names ? options.place_names : std::make_shared<const geo::PlaceNames>();
+  for (const TrustedKey& file : options.trust.keys) {
+    if (const auto keys = crypto::parse_public_keys(text_of(file.content)))
+      out.beacons.push_back(keys->sign);
+  }
+  out.challenges = options.trust.charters;
+  return out;
+}
+
+MeasuredPlace measured_place_of(const locate::Location& location) {
+  if (!location.has_zone) return {errc::dossier_region_unnamed, location.finding};
+  const evidence::Basis basis = basis_of(location);
+  const bool is_strangers = basis.shown() > 0 && !location.observation.is_trusted;
+  return {is_strangers ? errc::dossier_stranger : location.verdict.reason, location.finding, basis};
+}
+
+void add_place_findings(const stocktake::StocktakeResult& result, Exhibit& out) {
+  const std::vector<std::string> names = stocktake::gpu_names_of(result);
+  std::map<std::pair<Errc, Translated>, Finding> findings;
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    const stocktake::GpuResult& gpu = result.accelerators[i];
+    const bool is_collected =
+        gpu.is_from_bmc && gpu.timing && gpu.standing != stocktake::GpuStatus::refused;
+    const bool missed_audit = result.image && gpu.standing == stocktake::GpuStatus::missing;
+    if (!gpu.location && !is_collected && !missed_audit) continue;
+    const MeasuredPlace place =
+        gpu.location ? measured_place_of(*gpu.location)
+                     : MeasuredPlace{is_collected ? errc::dossier_collector : gpu.reason.code, {}};
+    Finding& finding =
+        findings
+            .try_emplace({place.reason, place.sentence},
+                         finding_of(Proof::place, Bearing::open, place.reason, Level::host_signed))
+            .first->second;
+    finding.words = place.sentence;
+    support(finding, {names[i]}, place.basis);
+  }
+  for (auto& [key, finding] : findings)
+    out.findings.push_back(std::move(finding));
+}
 
 namespace {
 
@@ -284,6 +330,86 @@ void add_stocktake(const StocktakeResult& judgement, Context& context, Exhibit& 
   out.is_date_reported = std::ranges::any_of(judgement.accelerators, [](const GpuResult& one) {
     return !one.is_extra && !one.is_date_proved;
   });
+}
+
+namespace {
+
+/// `daymark audit firmware` names all of them.
+constexpr std::size_t odd_gpus_shown_max = 16;
+
+void name_odd_gpu(const measurements::Member& member, Finding& finding) {
+  const std::size_t count = finding.supports.size();
+  if (count == 1) add_line(finding.words, sentences_of(errc::measurements_cause));
+  if (count <= odd_gpus_shown_max) add_line(finding.words, describe(member));
+  if (count == odd_gpus_shown_max + 1) add_line(finding.words, in_every_language("…"));
+}
+
+}  // namespace
+
+void FirmwareFindings::add_gpu(const stocktake::GpuResult& gpu, const std::string& name,
+                               Exhibit& stocktake) {
+  if (!gpu.measurements || !gpu.proof || gpu.time > options_.as_of) return;
+  reports_.emplace_back(measurements::report_of(gpu, name, stocktake.name)).measurements =
+      pool_.share(gpu.measurements);
+  stocktakes_[stocktake.name] = &stocktake;
+}
+
+Exhibit& FirmwareFindings::exhibit_of(const measurements::Report& report) const {
+  return *stocktakes_.at(report.file);
+}
+
+void FirmwareFindings::add_list(ByteView content, Exhibit& out) {
+  const auto list =
+      measurements::parse_list(content, out.name, options_.files.simulation_root.has_value());
+  if (!list) {
+    out.problem = list.error().error.code;
+    out.problem_words = list.error().detail;
+    return;
+  }
+  list_.insert(list_.end(), list->begin(), list->end());
+  list_files_.push_back(out.name);
+}
+
+void FirmwareFindings::add_findings(const measurements::Group& group) const {
+  std::map<std::pair<Exhibit*, Errc>, Finding> findings;
+  for (const measurements::Member& member : group.members) {
+    for (const measurements::Report* report : member.reports) {
+      const Basis basis = basis_of(group, member, *report);
+      Finding& finding = findings[{&exhibit_of(*report), member.reason}];
+      if (finding.supports.empty())
+        finding = finding_of(Proof::same_firmware, Bearing::open, member.reason, basis.level());
+      support(finding, {report->name}, basis);
+      if (member.match() == measurements::Match::different) name_odd_gpu(member, finding);
+    }
+  }
+  for (auto& [key, finding] : findings) {
+    add_line(finding.words, phrase::in_group.format_all(finding.supports.size(), describe(group)));
+    if (list_.empty()) add_line(finding.words, phrase::no_list_text);
+    finding.files = list_files_;
+    key.first->findings.push_back(std::move(finding));
+  }
+}
+
+void FirmwareFindings::finish() const {
+  const std::vector<measurements::Group> groups = measurements::compare(reports_, list_);
+  std::size_t unlike_list = 0;
+  std::set<Exhibit*> with_unlike_list;
+  std::set<Exhibit*> with_changes;
+  for (const measurements::Group& group : groups) {
+    add_findings(group);
+    for (const measurements::Member& member : group.members) {
+      Exhibit* const exhibit = &exhibit_of(*member.reports.front());
+      if (member.has_changed || member.differed_before) with_changes.insert(exhibit);
+      if (member.unlike_list.empty()) continue;
+      ++unlike_list;
+      with_unlike_list.insert(exhibit);
+    }
+  }
+  // Such a difference only makes the check "not shown", which a reader could take for a gap.
+  for (Exhibit* exhibit : with_unlike_list)
+    exhibit->notes.push_back(phrase::unlike_list_note.format_all(unlike_list));
+  for (Exhibit* exhibit : with_changes)
+    exhibit->notes.push_back(describe_changes(groups));
 }
 
 }  // namespace daymark::dossier::internal

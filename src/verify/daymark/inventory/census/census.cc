@@ -3,17 +3,79 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <unordered_map>
+#include <vector>
 
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"
-#include "daymark/inventory/census/groups_internal.h"
+#include "daymark/inventory/census/custody.h"
+#include "daymark/inventory/census/inventory.h"
 #include "daymark/inventory/list/vocabulary.h"
 #include "daymark/inventory/stocktake/challenge.h"
 
 namespace daymark::census {
-
 namespace {
+
+/// One GPU and the keys that were enrolled for its serial number or UUID.
+struct ChipGroup {
+  const Accelerator* accelerator = nullptr;  ///< Null if it is in no list.
+  std::vector<const EnrolledChip*> chips;    ///< The most recently attested key comes first.
+};
+
+/// Indexes groups by serial and UUID. GPUs on one board share a serial, which then refers to the
+/// first of them that has no key yet.
+class GroupIndex {
+ public:
+  explicit GroupIndex(std::vector<ChipGroup>& groups) : groups_(groups) {}
+
+  void add(const std::string& name, std::size_t group) {
+    if (!name.empty()) by_name_[name].push_back(group);
+  }
+
+  /// Returns null if no GPU has this name.
+  [[nodiscard]] ChipGroup* find(const std::string& name) {
+    const auto found = by_name_.find(name);
+    if (found == by_name_.end()) return nullptr;
+    const auto free = std::ranges::find_if(
+        found->second, [&](std::size_t group) { return groups_[group].chips.empty(); });
+    return &groups_[free == found->second.end() ? found->second.front() : *free];
+  }
+
+ private:
+  std::vector<ChipGroup>& groups_;
+  std::unordered_map<std::string, std::vector<std::size_t>> by_name_;
+};
+
+/// Puts each listed GPU, and each key that was enrolled by `at`, into exactly one group. The groups
+/// point into both arguments.
+std::vector<ChipGroup> group_chips(const Inventory& inventory, const Custody& custody,
+                                   UnixMillis at) {
+  std::vector<ChipGroup> out;
+  out.reserve(inventory.accelerators.size() + custody.chips.size());
+  GroupIndex serials(out);
+  GroupIndex uuids(out);
+  for (const Accelerator& accelerator : inventory.accelerators) {
+    serials.add(stocktake::normal_serial(accelerator.facts[Fact::serial]), out.size());
+    uuids.add(normal_uuid(accelerator.facts[Fact::uuid]), out.size());
+    out.push_back({&accelerator, {}});
+  }
+  for (const EnrolledChip& chip : custody.chips) {
+    if (chip.enrolled && *chip.enrolled > at) continue;
+    const std::string serial = stocktake::normal_serial(chip.serial);
+    ChipGroup* group = serials.find(serial);
+    if (group == nullptr) group = uuids.find(normal_uuid(chip.serial));
+    if (group == nullptr) {
+      serials.add(serial, out.size());
+      out.push_back({});
+      group = &out.back();
+    }
+    group->chips.push_back(&chip);
+  }
+  for (ChipGroup& group : out)
+    std::ranges::stable_sort(group.chips, std::greater(), &EnrolledChip::heard);
+  return out;
+}
 
 constexpr std::size_t shown_digits = 12;  // Enough digits of a hash to look it up.
 
@@ -55,8 +117,7 @@ class CensusBuilder {
   explicit CensusBuilder(const CensusInput& input) : input_(input), inventory_(join(input.lists)) {}
 
   Census run() {
-    for (const internal::ChipGroup& group :
-         internal::group_chips(inventory_, *input_.custody, input_.at))
+    for (const ChipGroup& group : group_chips(inventory_, *input_.custody, input_.at))
       count(group);
     out_.at = input_.at;
     out_.within = input_.within;
@@ -72,7 +133,7 @@ class CensusBuilder {
   }
 
  private:
-  void count(const internal::ChipGroup& group) {
+  void count(const ChipGroup& group) {
     accelerator_ = group.accelerator;
     CountedChip chip = describe(group);
     chip.gpu = ++gpus_;
@@ -101,7 +162,7 @@ class CensusBuilder {
     }
   }
 
-  [[nodiscard]] CountedChip describe(const internal::ChipGroup& group) const {
+  [[nodiscard]] CountedChip describe(const ChipGroup& group) const {
     CountedChip out;
     if (group.accelerator == nullptr) {
       out.facts[Fact::serial] = group.chips.front()->serial;

@@ -3,20 +3,84 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <string>
+#include <string_view>
 
 #include <fmt/format.h>
 
 #include "daymark/base/csv_cell.h"
+#include "daymark/base/error_table.h"
 #include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
-#include "daymark/inventory/census/count_labels_internal.h"
+#include "daymark/inventory/census/census.h"
+#include "daymark/inventory/census/phrases_internal.h"
 #include "daymark/inventory/census/summary_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
+#include "daymark/report/chart.h"
+#include "daymark/report/page.h"
 
 namespace daymark::census {
-
 namespace {
+
+/// Returns the label of a count.
+const report::Translated& words_of(std::string_view figure) {
+  static const std::map<std::string_view, report::Translated> words{
+      {"exported", phrase::in_inventory_lists},
+      {"enrolled", phrase::enrolled},
+      {"attested", phrase::attested_recently},
+      {"inside", phrase::inside_geofence},
+      {"outside", phrase::outside_geofence},
+      {"silent", phrase::silent},
+      {"missing", phrase::only_in_lists},
+      {"silent_before", phrase::silent_before},
+      {"missing_before", phrase::only_in_lists_before},
+      {"explained", phrase::absence_explained},
+      {"shown", phrase::on_host_not_enrolled},
+      {"two_places", phrase::key_in_two_locations}};
+  return words.at(figure);
+}
+
+/// True if the count is printed. Counts that are usually 0 are printed only when they are not.
+bool is_shown(const CensusCount& figure) {
+  const bool is_rare = !figure.honest && figure.name != "two_places";
+  const bool has_no_fence = figure.name == "inside" && figure.of == 0;
+  return !has_no_fence && (!is_rare || figure.count > 0);
+}
+
+/// Formats a time in whole seconds.
+std::string time_words(UnixMillis time) {
+  return to_rfc3339({time.value / 1000 * 1000});
+}
+
+/// Returns a text such as "94 (72–118)".
+std::string failures_words(const ExpectedFailures& honest) {
+  return fmt::format("{:.{}f} ({}–{})", honest.expected, honest.expected < 10 ? 1 : 0, honest.low,
+                     honest.high);
+}
+
+/// Returns a text such as "Assumed GPU failure rate is 10.6 % a year: SOURCE (DATE)".
+std::string rate_words(const FailureRate& rate, Language language = Language::english) {
+  constexpr double percent = 100;
+  std::string out = phrase::failure_rate.format(language, rate.yearly() * percent);
+  if (!rate.source.empty()) out += fmt::format(": {} ({})", rate.source, rate.date);
+  return out;
+}
+
+/// Returns the name of the count that explains why this GPU needs attention, or an empty string.
+std::string_view why_look(const CountedChip& chip) {
+  if (chip.is_twice) return "two_places";
+  switch (chip.standing) {
+    case CensusStatus::silent:
+    case CensusStatus::missing:
+    case CensusStatus::silent_before:
+    case CensusStatus::missing_before: return name_of(chip.standing);
+    case CensusStatus::attested: return chip.fence == Fence::outside ? "outside" : "";
+    case CensusStatus::shown:
+    case CensusStatus::away: break;
+  }
+  return {};
+}
 
 using nlohmann::ordered_json;
 
@@ -57,11 +121,11 @@ std::string counts_table(const Census& census) {
   TextTable table({{Align::left, 34}, {Align::right, 7}, {Align::right, 8}, {.gap = 3}});
   table.add_row({"", "COUNT", "OF", "EXPECTED FAILURES"});
   for (const CensusCount& count : census.figures) {
-    if (!internal::is_shown(count)) continue;
-    std::string remark = count.honest ? internal::failures_words(*count.honest) : "";
+    if (!is_shown(count)) continue;
+    std::string remark = count.honest ? failures_words(*count.honest) : "";
     if (!count.is_normal) remark += remark.empty() ? "<- check" : "   <- check";
-    table.add_row({internal::words_of(count.name)[0], std::to_string(count.count),
-                   std::to_string(count.of), remark});
+    table.add_row(
+        {words_of(count.name)[0], std::to_string(count.count), std::to_string(count.of), remark});
   }
   return table.str();
 }
@@ -70,12 +134,12 @@ std::string counts_table(const Census& census) {
 std::string chip_line(const CountedChip& chip) {
   const std::string& serial = chip.facts[Fact::serial];
   const std::string& uuid = chip.facts[Fact::uuid];
-  std::string out = fmt::format("  {}: {}", internal::words_of(internal::why_look(chip))[0],
-                                serial.empty() ? uuid : serial);
+  std::string out =
+      fmt::format("  {}: {}", words_of(why_look(chip))[0], serial.empty() ? uuid : serial);
   for (const Fact fact : {Fact::model, Fact::host, Fact::site, Fact::rack})
     if (!chip.facts[fact].empty()) out += ", " + chip.facts[fact];
   if (!chip.chip.empty()) {
-    out += chip.heard ? "; last attested " + internal::time_words(*chip.heard) : "; never attested";
+    out += chip.heard ? "; last attested " + time_words(*chip.heard) : "; never attested";
   }
   if (!chip.cause.empty()) out += "; " + chip.cause;
   return out + (chip.from.empty() ? "\n" : " [" + chip.from + "]\n");
@@ -89,7 +153,7 @@ bool is_on_silent_host(const Census& census, const CountedChip& chip) {
 }
 
 std::string since_words(const Census& census) {
-  return census.since ? "since the census of " + internal::time_words(*census.since)
+  return census.since ? "since the census of " + time_words(*census.since)
                       : "since each GPU was enrolled (no earlier census was saved)";
 }
 
@@ -98,7 +162,7 @@ std::string since_words(const Census& census) {
 std::string to_text(const Census& census, std::size_t rows_most) {
   std::string out =
       fmt::format("{}\nAs of {}, {}\n\n{}", internal::summary_of(census, Language::english),
-                  internal::time_words(census.at), since_words(census), counts_table(census));
+                  time_words(census.at), since_words(census), counts_table(census));
   for (const SilentHost& host : census.silent_hosts) {
     out += fmt::format(
         "{}: all {} GPUs are silent. This points to one common cause, not to separate failures.\n",
@@ -107,13 +171,13 @@ std::string to_text(const Census& census, std::size_t rows_most) {
   std::size_t left = 0;
   std::string rows;
   for (const CountedChip& chip : census.chips) {
-    if (internal::why_look(chip).empty() || is_on_silent_host(census, chip)) continue;
+    if (why_look(chip).empty() || is_on_silent_host(census, chip)) continue;
     if (++left <= rows_most) rows += chip_line(chip);
   }
   if (!rows.empty()) out += "\n" + rows;
   if (left > rows_most)
     out += fmt::format("  … and {} more; use --csv FILE to list all\n", left - rows_most);
-  out += "\n" + internal::rate_words(census.rate) + "\n";
+  out += "\n" + rate_words(census.rate) + "\n";
   if (census.contradictions > 0) {
     out += fmt::format("{} between the inventory lists; run `daymark audit import` for details\n",
                        counted(census.contradictions, "contradiction"));
@@ -157,6 +221,118 @@ std::string to_csv(const Census& census) {
                        chip.is_twice ? "yes" : "no", csv_cell(chip.cause), csv_cell(chip.from));
   }
   return out;
+}
+
+namespace {
+
+// Renders a census as a self-contained HTML page.
+
+using report::escape;
+
+constexpr std::size_t page_rows_max = 1000;
+
+class CensusPage {
+ public:
+  CensusPage(const Census& census, Language language) : census_(census), language_(language) {}
+
+  [[nodiscard]] std::string write() const {
+    const std::string out = fmt::format(
+        "<h1>{}</h1>\n<p><b>{}</b></p>\n<p class=\"lead\">{} {} {}</p>\n", say(phrase::page_title),
+        escape(internal::summary_of(census_, language_)),
+        phrase::as_of_words.format(language_, time_words(census_.at)),
+        census_.since ? phrase::since_last_words.format(language_, time_words(*census_.since))
+                      : say(phrase::since_start_words),
+        say(census_.is_normal() ? phrase::verdict_normal : phrase::look_words));
+    const report::Page page{.style = report::PageStyle::census,
+                            .title = say(phrase::page_title),
+                            .language = language_};
+    return page.render(out + figures() + hosts() + chips() +
+                       fmt::format("<p class=\"note\">{}</p>\n<p class=\"note\">{}</p>\n",
+                                   escape(rate_words(census_.rate, language_)),
+                                   say(phrase::accuses_nobody)));
+  }
+
+ private:
+  [[nodiscard]] std::string say(const Translated& text) const {
+    return in_language(text, language_);
+  }
+
+  [[nodiscard]] std::string figures() const {
+    const std::string head =
+        "<th></th>" +
+        report::number_columns_html({phrase::count_head, phrase::of_head}, language_) +
+        "<th></th>" + report::columns_html({phrase::failures_head}, language_);
+    std::string rows;
+    for (const CensusCount& figure : census_.figures)
+      if (is_shown(figure)) rows += figure_row(figure);
+    return report::table_html(head, rows);
+  }
+
+  [[nodiscard]] std::string figure_row(const CensusCount& figure) const {
+    constexpr double whole = 100;
+    const double share =
+        figure.of == 0 ? 0
+                       : static_cast<double>(figure.count) / static_cast<double>(figure.of) * whole;
+    return fmt::format(
+        R"(<tr{}><td>{}</td><td class="n">{}</td><td class="n">{}</td>)"
+        R"(<td><span class="bar"><i style="width:{:.2f}%"></i></span></td><td>{}</td></tr>)"
+        "\n",
+        figure.is_normal ? "" : R"( class="look")", say(words_of(figure.name)), figure.count,
+        figure.of, std::min(share, whole), figure.honest ? failures_words(*figure.honest) : "");
+  }
+
+  [[nodiscard]] std::string hosts() const {
+    if (census_.silent_hosts.empty()) return {};
+    std::vector<std::string> items;
+    items.reserve(census_.silent_hosts.size());
+    for (const SilentHost& host : census_.silent_hosts)
+      items.push_back(phrase::host_words.format(language_, host.name, host.count));
+    return report::heading_html(say(phrase::hosts_title)) + report::list_html(items);
+  }
+
+  [[nodiscard]] std::string chips() const {
+    std::string rows;
+    std::size_t count = 0;
+    for (const CountedChip& chip : census_.chips)
+      if (!why_look(chip).empty() && ++count <= page_rows_max) rows += chip_row(chip);
+    if (count == 0) return {};
+    const std::string head = report::columns_html(
+        {phrase::state_heading, phrase::serial_heading, phrase::model_heading,
+         phrase::location_heading, phrase::attested_heading, phrase::reason_heading},
+        language_);
+    std::string out =
+        report::heading_html(say(phrase::chips_title)) + report::table_html(head, rows);
+    if (count > page_rows_max) {
+      out += "<p class=\"note\">" + phrase::rest_words.format(language_, count - page_rows_max) +
+             "</p>\n";
+    }
+    return out;
+  }
+
+  [[nodiscard]] std::string chip_row(const CountedChip& chip) const {
+    const Facts& facts = chip.facts;
+    std::string place;
+    for (const Fact fact : {Fact::site, Fact::rack, Fact::host})
+      if (!facts[fact].empty()) place += (place.empty() ? "" : ", ") + facts[fact];
+    const std::string status = say(words_of(why_look(chip)));
+    const std::string cause = chip.cause.empty() || chip.from.empty()
+                                  ? chip.cause + chip.from
+                                  : chip.cause + "; " + chip.from;
+    return fmt::format(
+        "<tr><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>\n", status,
+        escape(facts[Fact::serial].empty() ? facts[Fact::uuid] : facts[Fact::serial]),
+        escape(facts[Fact::model]), escape(place), chip.heard ? time_words(*chip.heard) : "",
+        escape(cause));
+  }
+
+  const Census& census_;
+  Language language_;
+};
+
+}  // namespace
+
+std::string to_page(const Census& census, Language language) {
+  return CensusPage(census, language).write();
 }
 
 }  // namespace daymark::census

@@ -8,7 +8,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/census/host_names_internal.h"
-#include "daymark/inventory/list/model_words_internal.h"
+#include "daymark/inventory/list/model_names_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 
 namespace daymark::census::internal {

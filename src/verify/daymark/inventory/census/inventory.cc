@@ -8,7 +8,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/census/host_names_internal.h"
-#include "daymark/inventory/census/machines_internal.h"
+#include "daymark/inventory/census/packed_inventory.h"
 #include "daymark/inventory/list/vocabulary.h"
 #include "daymark/inventory/stocktake/challenge.h"
 

@@ -4,7 +4,7 @@
 #include <unordered_set>
 
 #include "daymark/inventory/census/host_names_internal.h"
-#include "daymark/inventory/census/machines_internal.h"
+#include "daymark/inventory/census/packed_inventory.h"
 #include "daymark/inventory/list/vocabulary.h"
 
 namespace daymark::census::internal {

@@ -64,4 +64,16 @@ struct PackedInventory {
 /// Errors: those of parse_lists().
 [[nodiscard]] Result<std::vector<PackedList>> parse_packed_lists(ByteView file);
 
+namespace internal {
+/// True if two values of a fact contradict each other, ignoring differences in spelling.
+[[nodiscard]] bool differ(Fact fact, std::string_view a, std::string_view b);
+
+/// True if the entry has a serial or UUID that can identify a GPU. A serial of zeros cannot.
+[[nodiscard]] bool has_identifier(const EntryView& entry);
+
+/// Copies a host's site, rack and status to those of its GPUs that have none, and compares its GPU
+/// count with the number of named GPUs.
+void join_machines(PackedInventory& out);
+}  // namespace internal
+
 }  // namespace daymark::census

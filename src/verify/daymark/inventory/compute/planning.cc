@@ -32,7 +32,7 @@ Outcome<catalog::Chip> find_model(const catalog::Catalog& catalog, const std::st
   std::string ids;
   for (const catalog::Chip& one : catalog.chips())
     ids += (ids.empty() ? "" : ", ") + one.id;
-  return refuse(errc::usage_wrong, "--model",
+  return refuse(errc::usage_wrong, "--gpu-model",
                 "The model " + name + " is not in the catalogue. Choose one of: " + ids);
 }
 

@@ -9,10 +9,15 @@
 #include "daymark/base/text.h"
 #include "daymark/evidence/basis.h"
 #include "daymark/inventory/firmware/errors.h"
-#include "daymark/inventory/firmware/phrases_internal.h"
 #include "daymark/inventory/stocktake/errors.h"
 
 namespace daymark::measurements {
+
+namespace phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/inventory/firmware/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace phrase
 
 namespace {
 

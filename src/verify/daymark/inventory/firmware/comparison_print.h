@@ -2,7 +2,7 @@
 #pragma once
 
 #include "daymark/base/phrase.h"
-#include "daymark/inventory/firmware/read_reports.h"
+#include "daymark/inventory/firmware/comparison.h"
 
 namespace daymark::measurements {
 

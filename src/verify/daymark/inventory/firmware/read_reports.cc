@@ -1,5 +1,3 @@
-#include "daymark/inventory/firmware/read_reports.h"
-
 #include <filesystem>
 
 #include <fmt/format.h>
@@ -7,6 +5,7 @@
 #include "daymark/base/file.h"
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/evidence/pki/pem.h"
+#include "daymark/inventory/firmware/comparison.h"
 #include "daymark/inventory/firmware/errors.h"
 #include "daymark/inventory/stocktake/compare_files.h"
 #include "daymark/inventory/stocktake/input_files.h"

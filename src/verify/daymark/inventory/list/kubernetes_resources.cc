@@ -3,8 +3,8 @@
 
 #include "daymark/base/text.h"
 #include "daymark/catalog/cards.h"
+#include "daymark/inventory/list/cluster_nodes_internal.h"
 #include "daymark/inventory/list/json_items_internal.h"
-#include "daymark/inventory/list/kubernetes_resources_internal.h"
 #include "daymark/inventory/list/model_kind.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 

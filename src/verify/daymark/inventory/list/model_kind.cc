@@ -13,7 +13,6 @@
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/model_names_internal.h"
-#include "daymark/inventory/list/model_words_internal.h"
 
 namespace daymark::census {
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
 #include <span>
 #include <string>
@@ -9,6 +10,44 @@
 #include <vector>
 
 namespace daymark::census::internal {
+
+// Splits the description of an item into words, and looks up what they mean.
+
+/// Like fold_width(), but also applies to_nfc() and replaces punctuation outside ASCII. "×"
+/// becomes "*".
+[[nodiscard]] std::string fold_to_ascii(std::string_view text);
+
+/// Returns runs of ASCII letters and digits in upper case, and each other character as a word of
+/// its own. Punctuation that ends a clause becomes ",", and a multiplication sign becomes "*".
+/// "8xH20" and "H20x8" are split into their factors.
+[[nodiscard]] std::vector<std::string> split_words(std::string_view text);
+
+enum class WordMeaning : std::uint8_t {
+  none,
+  model,         ///< The name of an accelerator model. Only model_at() finds these.
+  accelerator,   ///< "GPU"
+  platform,      ///< "HGX"
+  server,        ///< "server"
+  part,          ///< "riser", which is never a property of an accelerator.
+  feature,       ///< "fan", which is a part unless it follows a specification such as "24GB".
+  general_part,  ///< "adapter", which can also mean an accelerator.
+  processor,     ///< "Xeon"
+  // The following meanings end a clause.
+  clause,    ///< A comma or a parenthesis.
+  contents,  ///< "with"
+  purpose,   ///< "for"
+};
+
+struct KnownWords {
+  WordMeaning meaning = WordMeaning::none;
+  std::size_t words = 1;
+};
+
+/// Looks up the longest known phrase at the start of `words`, which must not be empty.
+[[nodiscard]] KnownWords meaning_at(std::span<const std::string> words);
+
+/// Returns the number of ASCII digits at the start of `word`.
+[[nodiscard]] std::size_t leading_digits(std::string_view word);
 
 /// Returns the column `chip` of data/catalog/chips.csv, separated by semicolons.
 [[nodiscard]] std::string_view catalog_chip_names();

@@ -2,8 +2,7 @@
 #include <set>
 
 #include "daymark/base/text.h"
-#include "daymark/inventory/list/slurm_columns_internal.h"
-#include "daymark/inventory/list/slurm_gres_internal.h"
+#include "daymark/inventory/list/slurm_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 
 namespace daymark::census::internal {

@@ -8,7 +8,7 @@
 #include "daymark/inventory/list/netbox_internal.h"
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/readers_internal.h"
-#include "daymark/inventory/list/slurm_gres_internal.h"
+#include "daymark/inventory/list/slurm_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 
 namespace daymark::census::internal {

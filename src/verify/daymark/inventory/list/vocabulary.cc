@@ -15,7 +15,6 @@
 #include "daymark/inventory/list/list.h"
 #include "daymark/inventory/list/model_kind.h"
 #include "daymark/inventory/list/model_names_internal.h"
-#include "daymark/inventory/list/model_words_internal.h"
 
 namespace daymark::census {
 

@@ -95,7 +95,7 @@ Outcome<void> write_stocktake(const NewStocktake& stocktake, const std::string& 
   Outcome<void> written = write_both_or_neither(stocktake, challenge_path);
   if (!written && written.error().error.code == errc::file_exists) {
     written.error().detail =
-        "hosts may already be answering, so use --replace only if you want to overwrite the "
+        "hosts may already be answering, so use --overwrite only if you want to overwrite the "
         "challenge and list";
   }
   return written;

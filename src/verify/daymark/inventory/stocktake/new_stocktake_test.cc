@@ -53,7 +53,7 @@ TEST_F(CreateStocktake, OverwritesOnlyOnRequestAndLeavesNoStrayList) {
   const auto refused = write_stocktake(created, challenge_path, false);
   ASSERT_FALSE(refused);
   EXPECT_EQ(refused.error().error.code, errc::file_exists);
-  EXPECT_THAT(refused.error().detail, ::testing::HasSubstr("--replace"));
+  EXPECT_THAT(refused.error().detail, ::testing::HasSubstr("--overwrite"));
   EXPECT_FALSE(std::filesystem::exists(list_path));
   ASSERT_TRUE(write_stocktake(created, challenge_path, true));
   EXPECT_EQ(read_file(challenge_path).value(), created.challenge_file);

@@ -1,27 +1,108 @@
 #include <algorithm>
 
 #include <fmt/format.h>
+#include <nlohmann/json.hpp>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/image/machines.h"
+#include "daymark/inventory/stocktake/image/messages.h"
 #include "daymark/inventory/stocktake/place_summary_internal.h"
-#include "daymark/inventory/stocktake/result_json_internal.h"
 #include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/totals.h"
 
 namespace daymark::stocktake {
-
 namespace {
 
-using internal::level_text;
-using internal::reason_json;
+nlohmann::ordered_json reason_json(const Error& reason, Language language) {
+  return {{"code", static_cast<unsigned>(reason.code)},
+          {"name", entry_of(reason.code).name},
+          {"text", sentence(reason.code, language)}};
+}
+
+std::string level_text(Level level) {
+  return fmt::format("L{}", static_cast<unsigned>(level));
+}
+
+// The part of a result's JSON that describes the machines of an image audit.
+
 using nlohmann::json;
 using nlohmann::ordered_json;
+
+ordered_json pcrs_json(std::span<const Digest> values) {
+  ordered_json out = ordered_json::array();
+  for (const Digest& value : values)
+    out.push_back(to_hex(value));
+  return out;
+}
+
+ordered_json machine_json(const MachineResult& one, Language language) {
+  constexpr std::array<std::string_view, 3> status_names{"differs", "not_shown", "confirmed"};
+  return {{"name", one.listed.name},
+          {"site", one.listed.site},
+          {"endorsement_key", to_hex(one.listed.endorsement_key)},
+          {"inspected", one.listed.inspected},
+          {"status", status_names.at(static_cast<std::size_t>(one.status))},
+          {"reason", reason_json({one.reason, no_field, 0}, language)},
+          {"file", one.host.file},
+          {"level", level_text(one.host.level)},
+          {"km_most", one.host.km_most ? ordered_json(*one.host.km_most) : ordered_json()},
+          {"gpus", one.gpus.size()},
+          {"image_pcrs", one.boot ? pcrs_json(one.boot->image()) : ordered_json()},
+          {"firmware_pcrs", one.boot ? pcrs_json(one.boot->firmware()) : ordered_json()},
+          {"changed_pcrs", one.changed_pcrs},
+          {"unrecorded_pcrs", one.unrecorded_pcrs},
+          {"verdict", machine_verdict(one, language)}};
+}
+
+/// Adds "image_audit" and "machines". `result.image` must be set.
+void add_image_json(const StocktakeResult& result, Language language, ordered_json& out) {
+  ordered_json audit{{"paragraphs", image_paragraphs(result, language)},
+                     {"unlisted", ordered_json::array()}};
+  for (const MachineSample& one : result.image->samples) {
+    audit["samples"].push_back({{"drawn", one.drawn},
+                                {"population", one.population},
+                                {"detectable", detectable_diversion(one)},
+                                {"trusted", one.is_trusted}});
+  }
+  const auto add = [&](const char* name, const Digest& key, const FirmwarePcrs& firmware) {
+    audit[name].push_back(
+        {{"endorsement_key", to_hex(key)}, {"firmware_pcrs", pcrs_json(firmware)}});
+  };
+  for (const auto& [key, boot] : result.image->unlisted)
+    add("unlisted", key, boot->firmware());
+  for (const auto& [key, firmware] : result.image->known_firmware)
+    add("known_firmware", key, firmware);
+  out["image_audit"] = std::move(audit);
+  for (const MachineResult& one : result.image->machines)
+    out["machines"].push_back(machine_json(one, language));
+}
+
+/// Reads what a later stocktake needs from "image_audit".
+Result<ImageAudit> read_known_firmware(const json& audit) {
+  const auto digest_of = [](const json& text) {
+    return from_hex_fixed<sizeof(Digest)>(text.is_string() ? text.get<std::string>() : "");
+  };
+  DAYMARK_TRY(const json* const items, required_field(audit, "known_firmware"));
+  ImageAudit out;
+  for (const json& item : *items) {
+    DAYMARK_TRY(const json* const values, required_field(item, "firmware_pcrs"));
+    DAYMARK_TRY(const Digest key, digest_of(json_field(item, "endorsement_key")));
+    FirmwarePcrs& firmware = out.known_firmware[key];
+    if (!values->is_array() || values->size() != firmware.size())
+      return fail(errc::stocktake_before);
+    for (std::size_t i = 0; i < firmware.size(); ++i) {
+      DAYMARK_TRY(firmware.at(i), digest_of(values->at(i)));
+    }
+  }
+  return out;
+}
 
 constexpr std::string_view result_format = "daymark stocktake judgement v1";
 /// Indexed by Signer.
@@ -141,17 +222,15 @@ Result<StocktakeResult> read_result(const json& all) {
   if (format != result_format || !items->is_array()) return fail(errc::stocktake_before);
   StocktakeResult out;
   for (const json& item : *items) {
-    if (!item.is_object()) return fail(errc::stocktake_before);
     DAYMARK_TRY(GpuResult one, read_accelerator_line(item));
     out.accelerators.push_back(std::move(one));
   }
   if (all.contains("image_audit")) {
-    DAYMARK_TRY(ImageAudit audit, internal::read_known_firmware(all.at("image_audit")));
+    DAYMARK_TRY(ImageAudit audit, read_known_firmware(all.at("image_audit")));
     out.image = std::make_shared<const ImageAudit>(std::move(audit));
   }
   for (const json& item : all.value("challenges", json::array())) {
-    const auto from = from_rfc3339(required_text_field(item, "from").value_or(""));
-    if (from) out.challenges.emplace_back().from = *from;
+    if (const auto from = time_field(item, "from")) out.challenges.emplace_back().from = *from;
   }
   return out;
 }
@@ -186,7 +265,7 @@ std::string to_json(const StocktakeResult& result, Language language) {
   }
   for (const auto& one : result.cloud_answers)
     head["cloud_answers"].push_back(cloud_json(*one, language));
-  if (result.image) internal::add_image_json(result, language, head);
+  if (result.image) add_image_json(result, language, head);
   std::string out = print_json(head, 2);
   out.resize(out.rfind('\n'));  // Remove the closing brace.
   const auto print_accelerator = [&](const auto& one) { return accelerator_json(one, language); };

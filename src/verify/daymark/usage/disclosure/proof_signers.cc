@@ -88,7 +88,7 @@ std::string verification_text(const UsageProof& proof, const Statement& statemen
   if (!signers.all_trusted) {
     return out +
            "consistent: the records match the signatures, but the file can't prove whose GPUs "
-           "signed them. Pass the chip IDs that you trust with --chip.";
+           "signed them. Pass the chip IDs that you trust with --trust-gpu.";
   }
   out += "verified";
   if (!signers.missing.empty()) {

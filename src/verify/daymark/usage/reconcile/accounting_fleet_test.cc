@@ -11,7 +11,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/governor/documents.h"
 #include "daymark/usage/collected_usage.h"
-#include "daymark/usage/reconcile/accounting_nodes_internal.h"
+#include "daymark/usage/reconcile/accounting_lines_internal.h"
 
 namespace daymark::usage {
 namespace {

@@ -1,11 +1,14 @@
-// Parses the lines of `sacct` one at a time, by the names of its columns.
+// Parses the lines of `sacct` one at a time, by the names of its columns, and finds the nodes that
+// are being compared in the NodeList of a job.
 #pragma once
 
 #include <array>
+#include <map>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "daymark/base/input/host_list.h"
 #include "daymark/usage/reconcile/reconcile_rows_internal.h"
@@ -111,6 +114,22 @@ class AccountingLines {
   std::uint32_t section_ = 0;
   Places places_{};
   std::set<std::string, std::less<>> damaged_jobs_;
+};
+
+class SelectedNodes {
+ public:
+  explicit SelectedNodes(std::vector<std::string> names);
+
+  /// Sorted, and without duplicates.
+  [[nodiscard]] const std::vector<std::string>& names() const { return names_; }
+
+  /// Returns views of the names that HostList::contains() finds. It looks at no more names than the
+  /// shorter of the two lists has, so a small job is cheap in a large cluster.
+  [[nodiscard]] std::vector<std::string_view> find_in(const HostList& hosts) const;
+
+ private:
+  std::vector<std::string> names_;
+  std::multimap<std::string, std::size_t> by_short_name_;  ///< Indices into names_.
 };
 
 }  // namespace daymark::usage::internal

@@ -8,7 +8,7 @@
 #include "daymark/base/input/cell_number.h"
 #include "daymark/base/text.h"
 #include "daymark/usage/accounting_errors.h"
-#include "daymark/usage/reconcile/reconcile_power_columns_internal.h"
+#include "daymark/usage/reconcile/reconcile_rows_internal.h"
 
 namespace daymark::usage::internal {
 

@@ -10,7 +10,6 @@
 #include "daymark/usage/accounting_errors.h"
 #include "daymark/usage/reconcile/accounting_phrases_internal.h"
 #include "daymark/usage/reconcile/reconcile_power.h"
-#include "daymark/usage/reconcile/reconcile_power_columns_internal.h"
 #include "daymark/usage/reconcile/reconcile_rows_internal.h"
 
 namespace daymark::usage {

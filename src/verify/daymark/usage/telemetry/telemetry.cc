@@ -2,18 +2,149 @@
 
 #include <algorithm>
 #include <array>
+#include <istream>
+#include <memory>
+#include <optional>
+#include <set>
+#include <streambuf>
+#include <string_view>
 #include <unordered_map>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/input/encoding.h"
+#include "daymark/usage/account/recording_phrases_internal.h"
 #include "daymark/usage/errors.h"
-#include "daymark/usage/telemetry/telemetry_cards_internal.h"
-#include "daymark/usage/telemetry/telemetry_head_internal.h"
-#include "daymark/usage/telemetry/telemetry_live_internal.h"
+#include "daymark/usage/telemetry/card_sample.h"
 #include "daymark/usage/telemetry/telemetry_order_internal.h"
 #include "daymark/usage/telemetry/telemetry_source_internal.h"
 
 namespace daymark::usage {
+
+namespace internal {
+namespace {
+
+/// Reads from another stream, which must outlive it, in blocks.
+class HeadBuffer final : public std::streambuf {
+ public:
+  explicit HeadBuffer(std::istream& from) : from_(from) {}
+
+  /// What is read next, as far as it is here.
+  [[nodiscard]] std::string_view head() const { return {gptr(), egptr()}; }
+
+ protected:
+  int_type underflow() override {
+    from_.read(block_.data(), static_cast<std::streamsize>(block_.size()));
+    setg(block_.data(), block_.data(), block_.data() + from_.gcount());
+    // An istream turns this into its bad state.
+    if (from_.bad()) throw std::ios_base::failure("read");
+    return gptr() == egptr() ? traits_type::eof() : traits_type::to_int_type(*gptr());
+  }
+
+ private:
+  std::istream& from_;
+  std::array<char, 16'384> block_{};
+};
+
+/// Passes on the samples of a source in the order of the file, and keeps none of them.
+class LiveSamples {
+ public:
+  explicit LiveSamples(std::unique_ptr<SampleSource> source) : source_(std::move(source)) {}
+
+  /// A GPU's number is its index, or the lowest free number if an earlier GPU has that index. Times
+  /// count from the first sample, unless the file counts from a start of its own.
+  [[nodiscard]] Result<std::optional<Sample>> next();
+
+  [[nodiscard]] SampleSource& source() const { return *source_; }
+
+  /// The handle in the source's registry, if a sample of this GPU has been returned.
+  [[nodiscard]] std::optional<unsigned> handle_of(unsigned gpu) const;
+
+ private:
+  [[nodiscard]] unsigned number_of(unsigned handle);
+
+  std::unique_ptr<SampleSource> source_;
+  std::unordered_map<unsigned, unsigned> numbers_;  ///< By handle.
+  std::unordered_map<unsigned, unsigned> handles_;  ///< By number.
+  unsigned lowest_free_ = 0;
+  std::optional<Millis> start_;
+};
+
+unsigned LiveSamples::number_of(unsigned handle) {
+  if (const auto known = numbers_.find(handle); known != numbers_.end()) return known->second;
+  while (handles_.contains(lowest_free_))
+    ++lowest_free_;
+  const std::optional<unsigned> index = source_->gpus().index(handle);
+  const unsigned number = index && !handles_.contains(*index) ? *index : lowest_free_;
+  handles_[number] = handle;
+  return numbers_[handle] = number;
+}
+
+std::optional<unsigned> LiveSamples::handle_of(unsigned gpu) const {
+  const auto found = handles_.find(gpu);
+  return found == handles_.end() ? std::nullopt : std::optional(found->second);
+}
+
+Result<std::optional<Sample>> LiveSamples::next() {
+  DAYMARK_TRY(std::optional<Sample> sample, source_->next());
+  if (!sample) return sample;
+  const bool keeps_start = source_->counts_from_start() && sample->at <= telemetry_span_max;
+  if (!start_) start_ = keeps_start ? Millis{} : sample->at;
+  sample->at = std::max(Millis{}, sample->at - *start_);
+  sample->gpu = number_of(sample->gpu);
+  return sample;
+}
+
+/// Collects one sample of each die. A round ends where a die appears again, because a tool may
+/// print a slightly different time for each.
+struct CardRound {
+  Sample sample;
+  std::uint32_t line = 0;
+  std::set<unsigned> dies;
+
+  [[nodiscard]] Result<void> finish(SampleStore& store) {
+    if (dies.empty()) return ok();
+    dies.clear();
+    return store.append(StoredSample::of(sample, line));
+  }
+};
+
+/// Gives the samples of each card to the first of its dies, and removes the other dies from the
+/// source's registry. It warns about GPUs that are only shares of a card.
+Result<void> combine_dies(SampleSource& source, OrderedSamples& samples) {
+  GpuRegistry& gpus = source.gpus();
+  if (const std::optional<unsigned> share = gpus.first_share()) {
+    source.summary().add_note(
+        {"shares_of_cards", recording_phrase::shares.format_all(gpus.name(*share)), true});
+  }
+  const std::vector<unsigned> cards = gpus.merge_dies();
+  if (gpus.size() == cards.size()) return ok();
+  source.summary().add_note(
+      {"dies_combined", recording_phrase::dies.format_all(cards.size(), gpus.size())});
+  SampleStore combined;
+  std::vector<CardRound> rounds(gpus.size());
+  const auto visit = [&](const StoredSample& stored) -> Result<void> {
+    Sample die = stored.sample();
+    die.gpu = cards[stored.gpu];
+    if (samples.has_stuck_counter[stored.gpu]) die.energy_joules.reset();
+    CardRound& round = rounds[die.gpu];
+    if (round.dies.contains(stored.gpu)) DAYMARK_CHECK(round.finish(combined));
+    if (round.dies.empty()) round = {die, stored.line, {}};
+    add_die(die, round.sample);
+    // The tensor activity of one die is not that of the card.
+    if (!round.dies.empty()) round.sample.tensor_active.reset();
+    round.dies.insert(stored.gpu);
+    return ok();
+  };
+  DAYMARK_CHECK(samples.store.visit_sorted([](StoredSample&) {}, visit));
+  for (CardRound& round : rounds)
+    DAYMARK_CHECK(round.finish(combined));
+  samples.store = std::move(combined);
+  samples.has_stuck_counter.assign(gpus.size(), false);
+  return ok();
+}
+
+}  // namespace
+}  // namespace internal
 
 namespace {
 

@@ -1,15 +1,145 @@
 #include <algorithm>
 #include <cstdlib>
 #include <limits>
+#include <queue>
 #include <utility>
 
 #include <fmt/format.h>
+#include <unistd.h>
 
+#include "daymark/usage/account/recording_phrases_internal.h"
 #include "daymark/usage/errors.h"
 #include "daymark/usage/telemetry/telemetry_order_internal.h"
-#include "daymark/usage/telemetry/telemetry_phrases_internal.h"
 
 namespace daymark::usage::internal {
+namespace {
+
+bool is_stored_before(const StoredSample& a, const StoredSample& b) {
+  if (a.millis != b.millis) return a.millis < b.millis;
+  return a.gpu != b.gpu ? a.gpu < b.gpu : a.line < b.line;
+}
+
+/// The part of a sorted block that has not been merged yet.
+struct BlockCursor {
+  std::uint64_t next = 0;
+  std::uint64_t end = 0;
+  std::vector<StoredSample> buffer = {};
+  std::size_t at = 0;
+  const StoredSample* front = nullptr;  ///< Null at the end of the block.
+
+  [[nodiscard]] Result<void> advance(SampleStore& store) {
+    constexpr std::uint64_t buffered = 256;
+    if (at == buffer.size()) {
+      DAYMARK_CHECK(store.read(next, std::min(buffered, end - next), buffer));
+      next += buffer.size();
+      at = 0;
+    }
+    front = buffer.empty() ? nullptr : &buffer[at++];
+    return ok();
+  }
+};
+
+}  // namespace
+
+StoredSample StoredSample::of(const Sample& sample, std::uint64_t line) {
+  return {sample.at.value,
+          sample.gpu,
+          static_cast<std::uint32_t>(line),
+          {sample.watts.value_or(no_value), sample.busy.value_or(no_value),
+           sample.tensor_active.value_or(no_value), sample.energy_joules.value_or(no_value),
+           sample.clock_mhz.value_or(no_value), sample.memory_busy.value_or(no_value)}};
+}
+
+Sample StoredSample::sample() const {
+  Sample out;
+  out.gpu = gpu;
+  out.at = Millis{millis};
+  const auto& [watts, busy, tensor, joules, clock, memory] = values;
+  if (watts >= 0) out.watts = watts;
+  if (busy >= 0) out.busy = busy;
+  if (tensor >= 0) out.tensor_active = tensor;
+  if (joules >= 0) out.energy_joules = joules;
+  if (clock >= 0) out.clock_mhz = clock;
+  if (memory >= 0) out.memory_busy = memory;
+  return out;
+}
+
+Result<void> SampleStore::write(std::uint64_t first, const std::vector<StoredSample>& block) {
+  // NOLINTNEXTLINE(cppcoreguidelines-owning-memory): the unique_ptr owns the file.
+  if (!file_) file_.reset(std::tmpfile());
+  if (!file_) return fail(errc::telemetry_temporary);
+  const std::size_t bytes = block.size() * sizeof(StoredSample);
+  const ssize_t written = ::pwrite(::fileno(file_.get()), block.data(), bytes,
+                                   static_cast<off_t>(first * sizeof(StoredSample)));
+  if (written != static_cast<ssize_t>(bytes)) return fail(errc::telemetry_temporary);
+  return ok();
+}
+
+Result<void> SampleStore::append(const StoredSample& sample) {
+  if (tail_.size() == block_size_) {
+    DAYMARK_CHECK(write(in_file_, tail_));
+    in_file_ += block_size_;
+    tail_.clear();
+  }
+  tail_.push_back(sample);
+  return ok();
+}
+
+Result<void> SampleStore::read(std::uint64_t first, std::size_t count,
+                               std::vector<StoredSample>& out) {
+  if (first >= in_file_) {
+    const auto begin = tail_.begin() + static_cast<std::ptrdiff_t>(first - in_file_);
+    out.assign(begin, begin + std::min(static_cast<std::ptrdiff_t>(count), tail_.end() - begin));
+    return ok();
+  }
+  out.resize(std::min<std::uint64_t>(count, in_file_ - first));
+  const std::size_t bytes = out.size() * sizeof(StoredSample);
+  const ssize_t taken = ::pread(::fileno(file_.get()), out.data(), bytes,
+                                static_cast<off_t>(first * sizeof(StoredSample)));
+  if (taken != static_cast<ssize_t>(bytes)) return fail(errc::telemetry_temporary);
+  return ok();
+}
+
+Result<void> SampleStore::visit_sorted(const std::function<void(StoredSample&)>& adjust,
+                                       const Visitor& visit) {
+  const auto sort_block = [&](std::vector<StoredSample>& block) {
+    for (StoredSample& sample : block)
+      adjust(sample);
+    StoredSample* const end = block.data() + block.size();
+    if (!std::is_sorted(block.data(), end, is_stored_before))
+      std::sort(block.data(), end, is_stored_before);
+  };
+  std::vector<StoredSample> block;
+  for (std::uint64_t first = 0; first < in_file_; first += block_size_) {
+    DAYMARK_CHECK(read(first, block_size_, block));
+    sort_block(block);
+    DAYMARK_CHECK(write(first, block));
+  }
+  sort_block(tail_);
+  return merge_blocks(visit);
+}
+
+Result<void> SampleStore::merge_blocks(const Visitor& visit) {
+  std::vector<BlockCursor> cursors;
+  for (std::uint64_t first = 0; first < size(); first += block_size_)
+    cursors.push_back({first, std::min<std::uint64_t>(first + block_size_, size())});
+  const auto is_later = [](const BlockCursor* a, const BlockCursor* b) {
+    return is_stored_before(*b->front, *a->front);
+  };
+  std::priority_queue<BlockCursor*, std::vector<BlockCursor*>, decltype(is_later)> queue;
+  for (BlockCursor& cursor : cursors) {
+    DAYMARK_CHECK(cursor.advance(*this));
+    queue.push(&cursor);
+  }
+  while (!queue.empty()) {
+    BlockCursor* const cursor = queue.top();
+    queue.pop();
+    DAYMARK_CHECK(visit(*cursor->front));
+    DAYMARK_CHECK(cursor->advance(*this));
+    if (cursor->front != nullptr) queue.push(cursor);
+  }
+  return ok();
+}
 
 namespace {
 
@@ -286,7 +416,7 @@ Outcome<void> SampleSorter::check_one_gpu(unsigned gpu) {
   const bool has_conflicts = times.conflicts > 1 && 32 * times.conflicts >= times.samples;
   const bool is_shared = has_conflicts || (source_.has_whole_samples() && times.is_interleaved());
   if (!gpus.is_labelled(gpu)) {
-    note_once({"one_gpu", telemetry_phrase::one_gpu});
+    note_once({"one_gpu", recording_phrase::one_gpu});
     if (!is_shared && times.duplicates + times.conflicts == 0 && !times.has_burst()) return {};
     return refuse(errc::telemetry_header, "",
                   "the times repeat or come in bursts, so the rows are about several GPUs, but the "
@@ -311,10 +441,10 @@ Outcome<void> SampleSorter::check(unsigned gpu) {
                                          times.against().line_before, times.against().first_line));
   if (times.counter.is_stuck()) {
     const std::string name = source_.gpus().name(gpu);
-    note_once({"stuck_counter", telemetry_phrase::stuck_counter.format_all(name)});
+    note_once({"stuck_counter", recording_phrase::stuck_counter.format_all(name)});
   }
   if (has_clock_change(times)) {
-    note_once({"clock_back", telemetry_phrase::clock_back.format_all(times.against().first_line)});
+    note_once({"clock_back", recording_phrase::clock_back.format_all(times.against().first_line)});
   } else if (overlaps && !source_.gpus().has_uuid(gpu) && !is_one_host_) {
     return refuse(errc::telemetry_order, "",
                   fmt::format("line {}: {} has a second recording of the same period. If it is "
@@ -324,12 +454,12 @@ Outcome<void> SampleSorter::check(unsigned gpu) {
              (source_.has_whole_samples() && times.against().count > 0 && times.has_long_runs())) {
     const double step = static_cast<double>(times.against().first_length) / 1000;
     note_once({"time_order",
-               telemetry_phrase::time_order.format_all(step, times.against().first_line),
+               recording_phrase::time_order.format_all(step, times.against().first_line),
                overlaps});
     if (overlaps) return {};
   }
   if (source_.has_local_times() && times.extra_hour_line != 0 && times.against().count == 0)
-    note_once({"clock_forward", telemetry_phrase::clock_forward.format_all(times.extra_hour_line)});
+    note_once({"clock_forward", recording_phrase::clock_forward.format_all(times.extra_hour_line)});
   const std::uint64_t repeats = times.duplicates + times.conflicts;
   DAYMARK_CHECK(check_one_gpu(gpu));
   const bool repeats_often =
@@ -338,7 +468,7 @@ Outcome<void> SampleSorter::check(unsigned gpu) {
   if ((repeats_often || (is_unnamed && times.conflicts > 0)) && !is_one_host_) {
     const std::string name = source_.gpus().name(gpu);
     note_once(
-        {"same_time", telemetry_phrase::same_time.format_all(name, times.first_repeat_line), true});
+        {"same_time", recording_phrase::same_time.format_all(name, times.first_repeat_line), true});
   }
   return {};
 }
@@ -346,7 +476,7 @@ Outcome<void> SampleSorter::check(unsigned gpu) {
 Outcome<OrderedSamples> SampleSorter::run() {
   DAYMARK_CHECK(drain());
   if (source_.times().skip_strays(source_.summary())) {
-    note_once({"stray_times", telemetry_phrase::stray_times});
+    note_once({"stray_times", recording_phrase::stray_times});
     DAYMARK_CHECK(drop_strays());
   }
   if (store_.size() == 0) return OrderedSamples{std::move(store_)};

@@ -1,14 +1,74 @@
 // Puts the samples of each GPU in chronological order.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <cstdio>
+#include <functional>
+#include <memory>
 #include <vector>
 
 #include "daymark/base/failure.h"
+#include "daymark/base/result.h"
+#include "daymark/usage/telemetry/telemetry.h"
 #include "daymark/usage/telemetry/telemetry_source_internal.h"
-#include "daymark/usage/telemetry/telemetry_store_internal.h"
 
 namespace daymark::usage::internal {
+
+// Holds the samples of a recording in bounded memory, and sorts them.
+
+/// A Sample in half the space.
+struct StoredSample {
+  static constexpr double no_value = -1;
+
+  std::int64_t millis = 0;
+  std::uint32_t gpu = 0;
+  std::uint32_t line = 0;
+  std::array<double, 6> values{};  ///< No measurement is negative.
+
+  [[nodiscard]] double watts() const { return values[0]; }
+
+  [[nodiscard]] double joules() const { return values[3]; }
+
+  [[nodiscard]] static StoredSample of(const Sample& sample, std::uint64_t line);
+  [[nodiscard]] Sample sample() const;
+};
+
+/// A sequence of samples. It keeps one block in memory and the others in a temporary file without
+/// a name. Errors: errc::telemetry_temporary. Not thread-safe.
+class SampleStore {
+ public:
+  using Visitor = std::function<Result<void>(const StoredSample&)>;
+
+  explicit SampleStore(std::size_t block_size = 65'536) : block_size_(block_size) {}
+
+  [[nodiscard]] Result<void> append(const StoredSample& sample);
+
+  [[nodiscard]] std::uint64_t size() const { return in_file_ + tail_.size(); }
+
+  /// Replaces `out` with up to `count` samples from position `first`. It is empty only at the end.
+  [[nodiscard]] Result<void> read(std::uint64_t first, std::size_t count,
+                                  std::vector<StoredSample>& out);
+
+  /// Applies `adjust` to every sample, and then visits them by time, GPU and line. This changes
+  /// the order in the store.
+  [[nodiscard]] Result<void> visit_sorted(const std::function<void(StoredSample&)>& adjust,
+                                          const Visitor& visit);
+
+ private:
+  struct CloseFile {
+    // NOLINTNEXTLINE(cppcoreguidelines-owning-memory): this is the deleter of the owner.
+    void operator()(std::FILE* file) const { (void)std::fclose(file); }
+  };
+
+  [[nodiscard]] Result<void> write(std::uint64_t first, const std::vector<StoredSample>& block);
+  [[nodiscard]] Result<void> merge_blocks(const Visitor& visit);
+
+  std::size_t block_size_;
+  std::unique_ptr<std::FILE, CloseFile> file_;
+  std::uint64_t in_file_ = 0;  ///< A multiple of the block size.
+  std::vector<StoredSample> tail_;
+};
 
 struct OrderedSamples {
   SampleStore store;

@@ -6,7 +6,7 @@
 
 #include "daymark/usage/errors.h"
 #include "daymark/usage/telemetry/telemetry_gpus_internal.h"
-#include "daymark/usage/telemetry/telemetry_store_internal.h"
+#include "daymark/usage/telemetry/telemetry_order_internal.h"
 #include "daymark/usage/telemetry/telemetry_testing.h"
 
 namespace daymark::usage {

@@ -11,7 +11,7 @@
 
 #include "daymark/usage/account/account.h"
 #include "daymark/usage/errors.h"
-#include "daymark/usage/telemetry/time_series_internal.h"
+#include "daymark/usage/telemetry/telemetry_prometheus_internal.h"
 
 namespace daymark::usage {
 namespace {

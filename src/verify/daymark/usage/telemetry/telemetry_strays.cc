@@ -3,7 +3,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/usage/telemetry/telemetry.h"
-#include "daymark/usage/telemetry/telemetry_strays_internal.h"
+#include "daymark/usage/telemetry/telemetry_source_internal.h"
 
 namespace daymark::usage::internal {
 

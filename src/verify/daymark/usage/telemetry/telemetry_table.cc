@@ -10,10 +10,10 @@
 #include "daymark/base/input/host_list.h"
 #include "daymark/base/input/table_reader.h"
 #include "daymark/base/text.h"
+#include "daymark/usage/account/recording_phrases_internal.h"
 #include "daymark/usage/errors.h"
-#include "daymark/usage/telemetry/telemetry_phrases_internal.h"
-#include "daymark/usage/telemetry/telemetry_rows_internal.h"
 #include "daymark/usage/telemetry/telemetry_source_internal.h"
+#include "daymark/usage/telemetry/telemetry_table_internal.h"
 
 namespace daymark::usage::internal {
 
@@ -232,7 +232,7 @@ void TableSource::note_files() {
   const bool is_file = row_.host == file_ ||
                        (is_file_name(row_.host) && !text_.contains(std::string(row_.host) + ": "));
   if (is_file && !header.cell_of(ColumnRole::uuid) && !header.cell_of(ColumnRole::host))
-    summary_.add_note({"files_as_hosts", telemetry_phrase::files_as_hosts});
+    summary_.add_note({"files_as_hosts", recording_phrase::files_as_hosts});
 }
 
 /// A line above the header may give the time of the first table, or the command that printed it.
@@ -245,7 +245,7 @@ void TableSource::take_title() {
   if (interval && !has_stated_interval_) {
     parser_.rounds().set_interval(*interval);
     interval_note_ = {"interval_from_command",
-                      telemetry_phrase::command_interval.format_all(
+                      recording_phrase::command_interval.format_all(
                           static_cast<double>(interval->value) / 1000, line())};
   }
   const std::string lower = ascii_lower(text_);
@@ -502,7 +502,7 @@ Result<void> TableSource::finish() {
     return fail(errc::telemetry_series);
   }
   if (!unused.empty())
-    summary_.add_note({"unused_columns", telemetry_phrase::unused_columns.format_all(names)});
+    summary_.add_note({"unused_columns", recording_phrase::unused_columns.format_all(names)});
   if (!parser_.rounds().has_used_interval() || has_stated_interval_) return ok();
   if (interval_note_) summary_.add_note(*interval_note_);
   notes_.assumed_seconds = !interval_note_;

@@ -39,9 +39,6 @@ class ChipRecord {
 
   [[nodiscard]] Verdict verdict(const Model& model) const;
 
-  /// The number of windows in which a program ran.
-  [[nodiscard]] double working_windows() const { return working_windows_; }
-
   /// The number of windows in each class.
   [[nodiscard]] const Shares& answers() const { return answers_; }
 
@@ -52,7 +49,7 @@ class ChipRecord {
   [[nodiscard]] std::vector<std::string> describe_features(Workload workload) const;
 
   double windows_ = 0;
-  double working_windows_ = 0;
+  double working_windows_ = 0;  ///< Those in which a program ran.
   double contradicted_windows_ = 0;
   Shares answers_{};
   Similarity similarity_{};  ///< Summed over the working windows.

@@ -1,6 +1,8 @@
 // Reads the serial numbers in one cell of an inventory table.
 #pragma once
 
+#include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -35,5 +37,48 @@ struct SerialCell {
 
 [[nodiscard]] bool has_ascii_digit(std::string_view text);
 [[nodiscard]] bool is_ascii_number(std::string_view text);
+
+// Reads the cells that say how many GPUs a node has, and how many nodes there are.
+
+inline constexpr std::uint32_t table_count_max = 100'000'000;
+
+struct GpuCell {
+  enum State : std::uint8_t {
+    none,
+    uncounted,  ///< It names a GPU, but no number.
+    counted,
+    unclear,  ///< It has numbers that cannot simply be added, as in "2 or 4".
+  };
+
+  struct Term {
+    std::uint32_t count = 0;
+    std::string model;
+  };
+
+  State state = none;
+  std::uint32_t count = 0;
+  std::vector<Term> terms = {};  ///< It is empty for a mere number.
+  bool is_per_node = false;      ///< The cell says so, as "4 each" and a GRES do.
+};
+
+/// Reads "8", "8卡", "4x A100 + 2x T4", "H100 (x8)" or "gpu:h100:4". Unless the cell is
+/// `about_gpus`, as the name of its column shows, a number counts only beside a GPU's name.
+[[nodiscard]] GpuCell read_gpu_cell(std::string_view cell, bool about_gpus);
+
+/// True if the cell by itself states a number of GPUs, as "4x A100" does.
+[[nodiscard]] inline bool has_gpu_count(std::string_view cell) {
+  return read_gpu_cell(cell, false).count > 0;
+}
+
+struct NodeCell {
+  std::optional<std::uint32_t> number = {};  ///< As in "12", "12 Dell R750" or "gpu (12 nodes)".
+  std::vector<std::string> hosts = {};       ///< It is empty unless the cell names several.
+  bool has_unit = false;                     ///< The number is followed by a word such as "nodes".
+  bool may_be_name = false;                  ///< The hosts are those of a range such as "n1-4".
+  bool is_unclear = false;
+};
+
+/// Expands Slurm's ranges, lists, and ranges such as "gpu01-gpu04", "gpu1~4" and "gpu01/02".
+[[nodiscard]] NodeCell read_node_cell(std::string_view cell);
 
 }  // namespace daymark::census::internal

@@ -6,8 +6,7 @@
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/table/table_cell_internal.h"
-#include "daymark/inventory/list/table/table_columns_internal.h"
-#include "daymark/inventory/list/table/table_count_cells_internal.h"
+#include "daymark/inventory/list/table/table_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 
@@ -20,12 +19,12 @@ bool is_gpu_description(std::string_view cell) {
          (!has_ascii_digit(cell) || !type_of(cell).empty());
 }
 
-}  // namespace
-
 bool is_gpu_uuid_cell(std::string_view cell) {
   constexpr std::size_t size_min = 20;
   return cell.size() >= size_min && starts_with_ignore_case(cell, "gpu-");
 }
+
+}  // namespace
 
 bool is_identifier_cell(std::string_view cell) {
   return has_ascii_digit(cell) && !cell.contains(' ') && is_printable_ascii(cell) &&

@@ -9,7 +9,6 @@
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/readers_internal.h"
 #include "daymark/inventory/list/table/table_cell_internal.h"
-#include "daymark/inventory/list/table/table_count_cells_internal.h"
 #include "daymark/inventory/list/table/table_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 

@@ -11,7 +11,6 @@
 #include "daymark/base/input/table_reader.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/phrases_internal.h"
-#include "daymark/inventory/list/table/table_grid_internal.h"
 #include "daymark/inventory/list/table/table_header_internal.h"
 #include "daymark/inventory/list/table/table_names_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"

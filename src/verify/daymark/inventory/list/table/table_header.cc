@@ -4,7 +4,6 @@
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/table/table_cell_internal.h"
-#include "daymark/inventory/list/table/table_count_cells_internal.h"
 #include "daymark/inventory/list/table/table_header_internal.h"
 #include "daymark/inventory/list/table/table_names_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"

@@ -2,13 +2,101 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
-#include "daymark/inventory/list/table/table_grid_internal.h"
+#include "daymark/base/failure.h"
+#include "daymark/base/phrase.h"
 #include "daymark/inventory/list/table/table_mapping.h"
+#include "daymark/workbook/sheets.h"
 
 namespace daymark::census::internal {
+
+// Holds the cells of a text table or a sheet, without markup.
+
+using RowCells = std::vector<std::string_view>;
+
+/// Matches the rules of Markdown and of database clients, and the fences around pasted text.
+[[nodiscard]] inline bool is_rule_row(std::string_view characters) {
+  return characters.find_first_not_of("-=+:|_~ ") == std::string_view::npos;
+}
+
+/// Blank lines are not rows. Rows and columns count from 0.
+class TableGrid {
+ public:
+  /// Detects the separator. The failures have no subject. Errors: errc::csv_malformed.
+  [[nodiscard]] static Outcome<TableGrid> of_text(std::string_view text);
+  [[nodiscard]] static Outcome<TableGrid> of_sheet(workbook::Sheet sheet);
+
+  /// Exchanges rows and columns. The line of a row is then the number of its column.
+  [[nodiscard]] TableGrid transposed() const;
+
+  [[nodiscard]] bool is_transposed() const { return is_transposed_; }
+
+  /// The host that pdsh or clush named for the row, or nothing.
+  [[nodiscard]] std::string_view host(std::size_t row) const {
+    return line(row) <= hosts_.size() ? std::string_view(hosts_[line(row) - 1]) : "";
+  }
+
+  /// Empty for a text table.
+  [[nodiscard]] const std::string& sheet() const { return sheet_; }
+
+  [[nodiscard]] std::size_t size() const { return rows_.size(); }
+
+  [[nodiscard]] std::uint64_t line(std::size_t row) const { return rows_[row].line; }
+
+  /// The number of cells up to the last one that is not empty.
+  [[nodiscard]] std::size_t width(std::size_t row) const { return rows_[row].width; }
+
+  /// It includes empty cells at the end.
+  [[nodiscard]] std::size_t width_in_file(std::size_t row) const { return rows_[row].all_cells; }
+
+  /// A damaged row has one cell with the start of its text.
+  [[nodiscard]] bool is_damaged(std::size_t row) const { return rows_[row].is_damaged; }
+
+  /// It is empty for any column beyond the row's width.
+  [[nodiscard]] std::string_view cell(std::size_t row, std::size_t column) const;
+  [[nodiscard]] RowCells cells(std::size_t row) const;
+  /// The number of cells that are not empty.
+  [[nodiscard]] std::size_t filled(std::size_t row) const;
+  /// The row's cells without anything between them, for a quick search.
+  [[nodiscard]] std::string_view characters(std::size_t row) const;
+  /// The row's filled cells, separated by commas, for messages.
+  [[nodiscard]] std::string text(std::size_t row) const;
+
+  /// True if the cell repeats the one above it because they are merged.
+  [[nodiscard]] bool is_copy(std::size_t row, std::size_t column) const {
+    return !sheet_.empty() && merged_.is_copy(line(row), column);
+  }
+
+  /// Returns a text such as "line 7 of sheet North".
+  [[nodiscard]] Translated place(std::size_t row) const;
+
+ private:
+  struct Row {
+    std::uint32_t line;
+    std::uint32_t first_cell;
+    std::uint32_t width;
+    std::uint16_t all_cells;
+    bool is_damaged;
+  };
+
+  struct Splitting;
+
+  [[nodiscard]] static Splitting splitting_of(std::string_view text);
+  [[nodiscard]] Outcome<void> load(std::string_view text, const Splitting& splitting);
+  void add_row(std::uint64_t line, const RowCells& cells);
+
+  std::string sheet_;
+  workbook::MergedCells merged_;
+  std::string characters_;
+  std::vector<std::uint32_t> bounds_{0};  ///< Cell N is from bounds_[N] to bounds_[N + 1].
+  std::vector<Row> rows_;
+  std::vector<std::string> hosts_;  ///< By line.
+  bool is_transposed_ = false;
+};
 
 /// The separator is detected from this many rows.
 inline constexpr std::size_t header_rows_max = 100;

@@ -71,7 +71,8 @@ struct KnownExport {
 std::vector<KnownExport> load_known_exports() {
   const JsonFile file{"exports.json", errc::census_mapping};
   std::vector<KnownExport> out;
-  for (const nlohmann::json& item : nlohmann::json::parse(internal::known_exports_json())) {
+  const nlohmann::json exports = parse_json(internal::known_exports_json()).value();
+  for (const nlohmann::json& item : exports) {
     out.push_back({read_mapping(JsonNode(item, file)).value(), item.at("requires"),
                    item.value("excludes", std::vector<std::string>())});
     for (MappedColumn& column : out.back().mapping.columns)

@@ -11,7 +11,7 @@
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/phrases_internal.h"
 #include "daymark/inventory/list/table/table_cell_internal.h"
-#include "daymark/inventory/list/table/table_columns_internal.h"
+#include "daymark/inventory/list/table/table_internal.h"
 #include "daymark/inventory/list/tool_text_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 

@@ -4,8 +4,7 @@
 #include "daymark/base/text.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/table/table_cell_internal.h"
-#include "daymark/inventory/list/table/table_columns_internal.h"
-#include "daymark/inventory/list/table/table_count_cells_internal.h"
+#include "daymark/inventory/list/table/table_internal.h"
 #include "daymark/inventory/list/vocabulary.h"
 
 namespace daymark::census::internal {
