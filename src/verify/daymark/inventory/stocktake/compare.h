@@ -11,9 +11,9 @@
 //   cloud_answers.cc    verifies the answers of GPU clouds, once all collateral has been read
 //   image/machines.cc   chooses one answer for each machine that booted the audit image
 //   merge_answers.cc    merges repeated answers from the same host
-//   find_duplicates.cc  finds a key, serial, chassis or TPM that is in two locations
+//   merge_answers.cc  finds a key, serial, chassis or TPM that is in two locations
 //   compare_list.cc     compares each GPU with the list and with the previous result
-//   assign_rows.cc      assigns GPUs to rows and reports the remaining rows as missing
+//   compare_list.cc      assigns GPUs to rows and reports the remaining rows as missing
 //   claims.cc           finds each host's region, and the dates that the reader can trust
 //
 // A contradiction is always based on something that was signed or stated, never on a delay: a short
