@@ -141,75 +141,62 @@ Outcome<Exit> list_allocations(const std::string& only, const Session& session) 
   return Exit::success;
 }
 
-void add_open(CLI::App& family, Session& session) {
+}  // namespace
+
+void define_allocation_open(CLI::App& command, Session& session) {
   auto options = std::make_shared<AllocationOptions>();
-  CLI::App* command = family.add_subcommand(
-      "open", "Request an allocation of GPUs for a job, counted together with all other jobs");
   command
-      ->add_option("--job", options->request.job,
-                   "The scheduler's name for the job, for example slurm:12")
+      .add_option("--job", options->request.job,
+                  "The scheduler's name for the job, for example slurm:12")
       ->required();
   command
-      ->add_option("--chips", options->request.chips,
-                   "Number of GPUs that the job uses across all hosts")
+      .add_option("--job-size", options->request.chips,
+                  "Number of GPUs that the job uses across all hosts")
       ->required()
       ->check(CLI::Range(1U, cluster::chips_max));
-  command->add_option("--here", options->here,
-                      "Number of the job's GPUs on this machine, which sign the request (default: "
-                      "all of them, up to --chips)");
-  command->add_option("--for", options->life, "How long the allocation lasts unless it is renewed")
+  command.add_option("--gpus", options->here,
+                     "Number of the job's GPUs on this machine, which sign the request (default: "
+                     "all of them, up to --job-size)");
+  command.add_option("--for", options->life, "How long the allocation lasts unless it is renewed")
       ->capture_default_str();
-  command->footer(
+  command.footer(
       "Example: daymark allocation open --job slurm:12 --job-size 16 --gpus 8\nEvery host of a job "
       "can run "
       "the same command, and they share one allocation.\n"
       "Exits with status 0 if the job may start, or 1 if it was refused.");
-  session.on_run(*command, [options, &session] { return open_allocation(*options, session); });
+  session.on_run(command, [options, &session] { return open_allocation(*options, session); });
 }
 
-void add_renew_and_close(CLI::App& family, Session& session) {
+void define_allocation_renew(CLI::App& command, Session& session) {
   auto job = std::make_shared<std::string>();
   auto life = std::make_shared<std::string>("24h");
-  CLI::App* renew = family.add_subcommand("renew", "Extend a job's allocation");
-  renew->add_option("--job", *job, "Job name that was given to `daymark allocation open`")
+  command.add_option("--job", *job, "Job name that was given to `daymark allocation open`")
       ->required();
-  renew->add_option("--for", *life, "New duration of the allocation, counted from now")
+  command.add_option("--for", *life, "New duration of the allocation, counted from now")
       ->capture_default_str();
-  renew->footer("Example: daymark allocation renew --job slurm:12 --for 2d");
-  session.on_run(*renew, [job, life, &session] { return renew_allocation(*job, *life, session); });
-  CLI::App* close =
-      family.add_subcommand("close", "Release a job's allocation, or this host's share of it");
-  close->add_option("--job", *job, "Job name that was given to `daymark allocation open`")
-      ->required();
-  close->footer("Example: daymark allocation close --job slurm:12");
-  session.on_run(*close, [job, &session] { return close_allocation(*job, session); });
+  command.footer("Example: daymark allocation renew --job slurm:12 --for 2d");
+  session.on_run(command, [job, life, &session] { return renew_allocation(*job, *life, session); });
 }
 
-void add_lists(CLI::App& family, Session& session) {
-  CLI::App* list =
-      family.add_subcommand("list", "List the allocations and the total number of GPUs in use");
-  list->footer("Example: daymark allocation list");
-  session.on_run(*list, [&session] { return list_allocations("", session); });
+void define_allocation_close(CLI::App& command, Session& session) {
   auto job = std::make_shared<std::string>();
-  CLI::App* show = family.add_subcommand("show", "Show one job's allocation");
-  show->add_option("--job", *job, "Job name that was given to `daymark allocation open`")
+  command.add_option("--job", *job, "Job name that was given to `daymark allocation open`")
       ->required();
-  show->footer("Example: daymark allocation show --job slurm:12");
-  session.on_run(*show, [job, &session] { return list_allocations(*job, session); });
+  command.footer("Example: daymark allocation close --job slurm:12");
+  session.on_run(command, [job, &session] { return close_allocation(*job, session); });
 }
 
-}  // namespace
+void define_allocation_list(CLI::App& command, Session& session) {
+  command.footer("Example: daymark allocation list");
+  session.on_run(command, [&session] { return list_allocations("", session); });
+}
 
-void add_pod(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "pod", "Manage GPU allocations, which enforce the cluster limit across all jobs");
-  family->require_subcommand(1);
-  add_open(*family, session);
-  add_renew_and_close(*family, session);
-  add_lists(*family, session);
-  add_pod_serve(*family, session);
-  add_pod_ranks(*family, session);
-  add_pod_log(*family, session);
+void define_allocation_show(CLI::App& command, Session& session) {
+  auto job = std::make_shared<std::string>();
+  command.add_option("--job", *job, "Job name that was given to `daymark allocation open`")
+      ->required();
+  command.footer("Example: daymark allocation show --job slurm:12");
+  session.on_run(command, [job, &session] { return list_allocations(*job, session); });
 }
 
 }  // namespace daymark::cli

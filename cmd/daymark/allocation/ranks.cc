@@ -1,4 +1,5 @@
 // daymark allocation ranks: counts the ranks of this machine's jobs, for NCCL's plugin.
+#include "common/commands.h"
 #include "common/home.h"
 
 #include "daymark/cluster/errors.h"
@@ -31,17 +32,15 @@ Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
 
 }  // namespace
 
-void add_pod_ranks(CLI::App& family, Session& session) {
+void define_allocation_ranks(CLI::App& command, Session& session) {
   auto socket = std::make_shared<std::string>("/run/daymark-ranks/socket");
-  CLI::App* command = family.add_subcommand(
-      "ranks", "Count the ranks that the NCCL plugin reports for this machine's jobs");
   command
-      ->add_option("--socket", *socket,
-                   "Path of the socket that the plugin connects to. All users may connect")
+      .add_option("--socket", *socket,
+                  "Path of the socket that the plugin connects to. All users may connect")
       ->envname("DAYMARK_RANKS")
       ->capture_default_str();
-  command->footer("Example: daymark allocation ranks --socket /run/daymark-ranks/socket");
-  session.on_run(*command, [socket, &session] { return count_ranks(*socket, session); });
+  command.footer("Example: daymark allocation ranks --socket /run/daymark-ranks/socket");
+  session.on_run(command, [socket, &session] { return count_ranks(*socket, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,4 +1,5 @@
 // daymark allocation log and daymark verify pods: export the quota service's log, and verify it.
+#include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>
 
@@ -93,37 +94,33 @@ Outcome<Exit> verify_pods(const VerifyPodsOptions& options, const Session& sessi
 
 }  // namespace
 
-void add_pod_log(CLI::App& family, Session& session) {
+void define_allocation_log(CLI::App& command, Session& session) {
   auto options = std::make_shared<PodLogOptions>();
-  CLI::App* command = family.add_subcommand(
-      "log", "Export the cluster quota service's log to a file that anyone can verify");
-  command->add_option(
-      "--dir", options->directory,
+  command.add_option(
+      "--data-dir", options->directory,
       "The quota service's directory, as given to `daymark service quota`. The service "
       "can keep running");
-  command->add_option("--out", options->out, "Record file to write")->required();
-  command->add_flag("--names", options->names, "Include job names in the record");
-  command->footer("Example: daymark allocation log --out site.pods");
-  session.on_run(*command, [options, &session] { return write_log_record(*options, session); });
+  command.add_option("--out", options->out, "Record file to write")->required();
+  command.add_flag("--names", options->names, "Include job names in the record");
+  command.footer("Example: daymark allocation log --out site.pods");
+  session.on_run(command, [options, &session] { return write_log_record(*options, session); });
 }
 
-void add_verify_pods(CLI::App& family, Session& session) {
+void define_verify_allocations(CLI::App& command, Session& session) {
   auto options = std::make_shared<VerifyPodsOptions>();
-  CLI::App* command = family.add_subcommand(
-      "pods", "Verify that no more GPUs worked together than the licence allows");
-  command->add_option("file", options->file, "Record file from `daymark allocation log`")
+  command.add_option("file", options->file, "Record file from `daymark allocation log`")
       ->required();
-  command->add_option(
+  command.add_option(
       "--signer", options->signer,
       "Public key of the quota service that you trust (register.pub in its directory)");
-  command->add_option(
+  command.add_option(
       "--cluster", options->cluster,
       "Cluster limit to verify against, regardless of the limit that the hosts reported");
-  command->add_option("--before", options->before,
-                      "Earlier record from the same quota service, which this record must extend");
-  command->footer(
+  command.add_option("--before", options->before,
+                     "Earlier record from the same quota service, which this record must extend");
+  command.footer(
       "Example: daymark verify allocations site.pods --cluster 384 --signer register.pub");
-  session.on_run(*command, [options, &session] { return verify_pods(*options, session); });
+  session.on_run(command, [options, &session] { return verify_pods(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -2,6 +2,7 @@
 #include "charter/report.h"
 #include "common/amending.h"
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 
@@ -98,47 +99,46 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_charter_amend(CLI::App& family, Session& session) {
+void define_charter_amend(CLI::App& command, Session& session) {
   auto options = std::make_shared<AmendOptions>();
   const auto kinds = order::change_kinds();
   options->values.resize(kinds.size());
-  CLI::App* command = family.add_subcommand("amend", "Write the next revision of a charter");
   command
-      ->add_option("file", options->out,
-                   "Charter file to write. An existing file is kept as a numbered copy")
+      .add_option("file", options->out,
+                  "Charter file to write. An existing file is kept as a numbered copy")
       ->required();
-  CLI::Option* from = command->add_option("--from", options->from, "File of the current charter");
+  CLI::Option* from = command.add_option("--charter", options->from, "File of the current charter");
   CLI::Option* submit = command
-                            ->add_flag("--submit", options->submit,
-                                       "Also sign the amendment, and submit it or propose it to "
-                                       "the other parties")
+                            .add_flag("--submit", options->submit,
+                                      "Also sign the amendment, and submit it or propose it to "
+                                      "the other parties")
                             ->excludes(from);
   command
-      ->add_option("--sign-with", options->signing_keys,
-                   std::string("A party's key to sign with (default: the keys in the local "
-                               "installation): ") +
-                       signer_help)
+      .add_option("--sign-with", options->signing_keys,
+                  std::string("A party's key to sign with (default: the keys in the local "
+                              "installation): ") +
+                      signer_help)
       ->allow_extra_args(false)
       ->needs(submit);
-  add_end_fence_option(*command, options->ends_fence);
-  command->get_option("--end-fence")->needs(submit);
+  add_end_fence_option(command, options->ends_fence);
+  command.get_option("--end-fence")->needs(submit);
   add_authority_options(
-      *command, options->authority,
-      "URL of the authority to fetch the current charter from, instead of --from");
+      command, options->authority,
+      "URL of the authority to fetch the current charter from, instead of --charter");
   for (std::size_t i = 0; i < kinds.size(); ++i) {
     const std::string_view alias = kinds[i].name == "sunset" ? "--end-date," : "";
     command
-        ->add_option(fmt::format("{}--{}", alias, kinds[i].name), options->values[i],
-                     std::string(kinds[i].help))
+        .add_option(fmt::format("{}--{}", alias, kinds[i].name), options->values[i],
+                    std::string(kinds[i].help))
         ->type_name(std::string(kinds[i].value))
         ->expected(1)
         ->take_all();
   }
-  command->footer(
+  command.footer(
       "Example: daymark charter amend next.charter --end-date 2030-01-01 --bound notice=4d "
       "--submit\n"
       "Without --submit, continue with: daymark order draft amend --new-charter next.charter …");
-  session.on_run(*command, [options, &session] { return amend(*options, session); });
+  session.on_run(command, [options, &session] { return amend(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -66,46 +66,23 @@ Outcome<Exit> check_charter(const std::string& file, const Session& session) {
   return print_report(CharterReport(charter, session.clock()->now()), session);
 }
 
-void add_charter_verb(CLI::App& family, Session& session, const char* name, const char* what,
-                      Outcome<Exit> (*work)(const std::string&, const Session&)) {
-  auto file = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand(name, what);
-  command->add_option("charter", *file, "Charter file")->required();
-  command->footer(fmt::format("Example: daymark charter {} fleet.charter", name));
-  session.on_run(*command, [file, &session, work] { return work(*file, session); });
-}
-
 }  // namespace
 
-void add_charter(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "charter", "Create, inspect and amend charters, which define who may do what to a fleet");
-  family->require_subcommand(1);
+void define_charter_new(CLI::App& command, Session& session) {
   auto spec = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>("fleet.charter");
-  CLI::App* command =
-      family->add_subcommand("new", "Create a charter from a JSON description and key files");
-  command->add_option("spec", *spec, "JSON description of the charter (see docs/spec/charter.md)")
+  command.add_option("spec", *spec, "JSON description of the charter (see docs/spec/charter.md)")
       ->required();
   command
-      ->add_option("--out", *out,
-                   "Charter file to write. An existing file is kept as a numbered copy")
+      .add_option("--out", *out,
+                  "Charter file to write. An existing file is kept as a numbered copy")
       ->capture_default_str();
   auto owner_controlled = std::make_shared<bool>();
-  add_profile_option(*command, *owner_controlled);
-  command->footer("Example: daymark charter new fleet.json --out fleet.charter");
-  session.on_run(*command, [spec, out, owner_controlled, &session] {
+  add_profile_option(command, *owner_controlled);
+  command.footer("Example: daymark charter new fleet.json --out fleet.charter");
+  session.on_run(command, [spec, out, owner_controlled, &session] {
     return make_charter(*spec, *out, *owner_controlled, session);
   });
-  add_charter_verb(*family, session, "show", "Explain a charter in plain language", show_charter);
-  add_charter_verb(*family, session, "check",
-                   "Show what each party, witness or beacon could do alone, which fairness "
-                   "rules that breaks, and who besides the owner can stop, limit or locate GPUs",
-                   check_charter);
-  add_charter_amend(*family, session);
-  add_charter_export(*family, session);
-  add_charter_replace_key(*family, session);
-  add_charter_upgrade(*family, session);
 }
 
 }  // namespace daymark::cli

@@ -1,5 +1,6 @@
 // daymark charter export: saves the charter in force, proved from a charter that the user trusts.
 #include "charter/report.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
@@ -88,25 +89,23 @@ Outcome<Exit> export_charter(const CharterExportOptions& options, const Session&
 
 }  // namespace
 
-void add_charter_export(CLI::App& family, Session& session) {
+void define_charter_export(CLI::App& command, Session& session) {
   auto options = std::make_shared<CharterExportOptions>();
-  CLI::App* command = family.add_subcommand(
-      "export", "Save the charter in force, after verifying the amendments that led to it");
   command
-      ->add_option("file", options->out,
-                   "Charter file to write. An existing file is kept as a numbered copy")
+      .add_option("file", options->out,
+                  "Charter file to write. An existing file is kept as a numbered copy")
       ->required();
-  command->add_option("--from", options->from,
-                      "An earlier charter that you trust (default: the local installation's)");
+  command.add_option("--charter", options->from,
+                     "An earlier charter that you trust (default: the local installation's)");
   command
-      ->add_option(
+      .add_option(
           "--key", options->keys,
           std::string("A party's key to log in with, on a machine that has no credential: ") +
               signer_help)
       ->allow_extra_args(false);
-  add_authority_options(*command, options->authority);
-  command->footer("Example: daymark charter export fleet.charter");
-  session.on_run(*command, [options, &session] { return export_charter(*options, session); });
+  add_authority_options(command, options->authority);
+  command.footer("Example: daymark charter export fleet.charter");
+  session.on_run(command, [options, &session] { return export_charter(*options, session); });
 }
 
 }  // namespace daymark::cli

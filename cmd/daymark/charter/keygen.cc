@@ -86,32 +86,30 @@ Outcome<Exit> keygen(const KeygenOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_keygen(CLI::App& app, Session& session) {
+void define_charter_keygen(CLI::App& command, Session& session) {
   auto options = std::make_shared<KeygenOptions>();
-  CLI::App* command =
-      app.add_subcommand("keygen", "Create a key pair: NAME.key (mode 0600) and NAME.pub");
   command
-      ->add_option("name", options->name,
-                   "Name of the key: 1 to 32 characters from a-z, 0-9, '.' and '-'")
+      .add_option("name", options->name,
+                  "Name of the key: 1 to 32 characters from a-z, 0-9, '.' and '-'")
       ->required();
-  command->add_option("--out", options->folder, "Directory to write the key files to")
+  command.add_option("--out", options->folder, "Directory to write the key files to")
       ->capture_default_str();
-  CLI::Option* token = command->add_option(
+  CLI::Option* token = command.add_option(
       "--token", options->token,
       "pkcs11: URI of an existing signing key in an HSM. Only the decryption key is then created");
   command
-      ->add_flag("--spare", options->spare,
-                 "Also create NAME-spare.key and NAME-spare.pub, with which a party can replace a "
-                 "lost key")
+      .add_flag("--with-spare", options->spare,
+                "Also create NAME-spare.key and NAME-spare.pub, with which a party can replace a "
+                "lost key")
       ->excludes(token);
   command
-      ->add_option(
+      .add_option(
           "--origin", options->origin,
           "For a log's key: the log's public name, such as example.org/fleet (default: NAME)")
       ->excludes(token)
-      ->excludes("--spare");
-  command->footer("Example: daymark charter keygen regulator-a --out keys");
-  session.on_run(*command, [options, &session] { return keygen(*options, session); });
+      ->excludes("--with-spare");
+  command.footer("Example: daymark charter keygen regulator-a --out keys");
+  session.on_run(command, [options, &session] { return keygen(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,5 +1,6 @@
 // daymark charter upgrade: amends the charter to the newest edition.
 #include "common/amending.h"
+#include "common/commands.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 
@@ -35,22 +36,20 @@ Outcome<Exit> upgrade_charter(const UpgradeOptions& options, const Session& sess
 
 }  // namespace
 
-void add_charter_upgrade(CLI::App& family, Session& session) {
+void define_charter_upgrade(CLI::App& command, Session& session) {
   auto options = std::make_shared<UpgradeOptions>();
-  CLI::App* command = family.add_subcommand(
-      "upgrade", "Amend the charter to the newest edition, once every governor knows it");
   command
-      ->add_option("--key", options->keys,
-                   std::string("A party's key to sign with (default: the keys in the local "
-                               "installation): ") +
-                       signer_help)
+      .add_option("--key", options->keys,
+                  std::string("A party's key to sign with (default: the keys in the local "
+                              "installation): ") +
+                      signer_help)
       ->allow_extra_args(false);
-  add_authority_options(*command, options->authority);
-  command->footer(
+  add_authority_options(command, options->authority);
+  command.footer(
       "Example: daymark charter upgrade --key owner.key\n"
       "The amendment takes effect after the notice period. Hosts with an earlier release can no "
       "longer join the fleet after that.");
-  session.on_run(*command, [options, &session] { return upgrade_charter(*options, session); });
+  session.on_run(command, [options, &session] { return upgrade_charter(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -121,17 +121,16 @@ Outcome<void> open_console(const installation::Directory& directory,
   return start_browser(file, language);
 }
 
-void add_console(CLI::App& app, Session& session) {
+void define_console(CLI::App& command, Session& session) {
   auto options = std::make_shared<ConsoleOptions>();
-  CLI::App* command = app.add_subcommand("console", "Open the web console in a browser");
-  CLI::Option* link = command->add_flag(
+  CLI::Option* link = command.add_flag(
       "--link", options->link, "Print a one-time sign-in link instead of opening a browser");
   command
-      ->add_option("--save", options->save,
-                   "Save the console to this HTML file, so that you need not trust a server's copy")
+      .add_option("--save", options->save,
+                  "Save the console to this HTML file, so that you need not trust a server's copy")
       ->excludes(link);
-  command->footer("Example: daymark console");
-  session.on_run(*command, [options, &session] {
+  command.footer("Example: daymark console");
+  session.on_run(command, [options, &session] {
     return localised_outcome(session.language(), run_console(*options, session));
   });
 }

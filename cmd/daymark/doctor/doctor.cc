@@ -94,19 +94,17 @@ Outcome<Exit> run_doctor(const installation::Directory& directory, const Session
 
 }  // namespace
 
-void add_doctor(CLI::App& app, Session& session) {
+void define_doctor(CLI::App& command, Session& session) {
   auto options = std::make_shared<DoctorOptions>();
-  CLI::App* command =
-      app.add_subcommand("doctor", "Check this installation and print the fix for each problem");
-  command->add_option("--dir", options->directory, home_help);
+  command.add_option("--dir", options->directory, home_help);
   const CLI::Option* const report =
       command
-          ->add_option("--report", options->report_file,
-                       "Also compare the GPUs' readings with the vendor's tool, and write a file "
-                       "for a bug report (default: daymark-report.json)")
+          .add_option("--report", options->report_file,
+                      "Also compare the GPUs' readings with the vendor's tool, and write a file "
+                      "for a bug report (default: daymark-report.json)")
           ->expected(0, 1)
           ->type_name("[FILE]");
-  command->footer(
+  command.footer(
       "Checks the services, disk, ports, keys, clock, driver, authority, credential, log,\n"
       "witnesses, mirrors, beacons, licences, GPUs and backup. It changes nothing, and exits\n"
       "with status 1 if it finds a problem.\n\n"
@@ -114,7 +112,7 @@ void add_doctor(CLI::App& app, Session& session) {
       "with status 1 if a reading differs or the comparison is incomplete. The file contains no\n"
       "serial numbers, and replaces only an earlier report.\n\n"
       "Examples:\n  daymark doctor\n  daymark doctor --report");
-  session.on_run(*command, [options, report, &session] {
+  session.on_run(command, [options, report, &session] {
     const installation::Directory directory(home_folder(options->directory));
     const std::string file =
         options->report_file.empty() ? "daymark-report.json" : options->report_file;

@@ -4,6 +4,7 @@
 
 #include <thread>
 
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
 #include "up/phrases.h"
@@ -65,37 +66,35 @@ Outcome<Exit> set_authority_address(const std::string& asked, installation::Addr
 
 }  // namespace
 
-void add_up_address(CLI::App& up, Session& session) {
+void define_fleet_address(CLI::App& command, Session& session) {
   auto directory = std::make_shared<std::string>();
   auto request = std::make_shared<installation::AddressRequest>();
-  CLI::App* command = up.add_subcommand(
-      "address", "Change the authority's address, first on its machine and then on each other one");
-  command->add_option("address", request->address,
-                      "On the authority's machine, HOST:PORT to listen on; the next four ports are "
-                      "also used. On any other machine, the authority's new URL");
-  command->add_option(
+  command.add_option("address", request->address,
+                     "On the authority's machine, HOST:PORT to listen on; the next four ports are "
+                     "also used. On any other machine, the authority's new URL");
+  command.add_option(
       "--advertise", request->advertise,
       "On the authority's machine, HOST, HOST:PORT or URL at which the others reach it, or off");
-  command->add_option("--tls-pin", request->tls_pin,
-                      "On other machines, the authority's TLS pin, or several separated by commas "
-                      "(default: keep the present trust)");
-  command->add_option(
+  command.add_option("--tls-pin", request->tls_pin,
+                     "On other machines, the authority's TLS pin, or several separated by commas "
+                     "(default: keep the present trust)");
+  command.add_option(
       "--tls-ca", request->tls_ca,
       "File of CA certificates, or system, to verify the authority with in place of its pin. On "
       "the authority's machine, this goes into new join tokens, and off returns to the pin");
-  command->add_option("--dir", *directory, home_help);
-  command->footer("Example: daymark fleet address 192.0.2.7:7100");
-  session.on_run(*command, [directory, request, &session] {
+  command.add_option("--dir", *directory, home_help);
+  command.footer("Example: daymark fleet address 192.0.2.7:7100");
+  session.on_run(command, [directory, request, &session] {
     return localised_outcome(session.language(),
                              set_authority_address(*directory, *request, session));
   });
+}
 
-  CLI::App* rotate = up.add_subcommand(
-      "rotate-tls",
-      "Replace the authority's TLS key. Hosts, mirrors and parties follow by themselves");
-  rotate->add_option("--dir", *directory, home_help);
-  rotate->footer("Example: daymark fleet rotate-tls");
-  session.on_run(*rotate, [directory, &session] {
+void define_fleet_rotate_tls(CLI::App& command, Session& session) {
+  auto directory = std::make_shared<std::string>();
+  command.add_option("--dir", *directory, home_help);
+  command.footer("Example: daymark fleet rotate-tls");
+  session.on_run(command, [directory, &session] {
     return localised_outcome(session.language(), rotate_tls(*directory, session));
   });
 }

@@ -258,40 +258,38 @@ Outcome<Exit> admit(const AdmitOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_admit(CLI::App& app, Session& session) {
+void define_fleet_admit(CLI::App& command, Session& session) {
   auto options = std::make_shared<AdmitOptions>();
-  CLI::App* command = app.add_subcommand(
-      "admit", "List or admit the GPUs, witnesses, mirrors and beacons that are waiting to join");
   CLI::Option* names =
-      command->add_option("names", options->names,
-                          "Serial number, chip ID or HOST/NAME of a GPU, or name of a "
-                          "witness, mirror or beacon. Omit it to list the requests");
+      command.add_option("names", options->names,
+                         "Serial number, chip ID or HOST/NAME of a GPU, or name of a "
+                         "witness, mirror or beacon. Omit it to list the requests");
   command
-      ->add_flag("--all", options->all,
-                 "Admit every waiting GPU, and every witness, mirror or beacon that was invited by "
-                 "its join token")
+      .add_flag("--all", options->all,
+                "Admit every waiting GPU, and every witness, mirror or beacon that was invited by "
+                "its join token")
       ->excludes(names);
   CLI::Option* declines = command
-                              ->add_flag("--decline", options->decline,
-                                         "Remove the named requests instead of admitting them")
+                              .add_flag("--decline", options->decline,
+                                        "Remove the named requests instead of admitting them")
                               ->needs(names);
   command
-      ->add_option("--replace", options->replaced,
-                   "Name of a witness, mirror or beacon to remove from the charter in the same "
-                   "amendment, for example because its key is lost")
+      .add_option("--replace", options->replaced,
+                  "Name of a witness, mirror or beacon to remove from the charter in the same "
+                  "amendment, for example because its key is lost")
       ->allow_extra_args(false)
       ->needs(names)
       ->excludes(declines);
-  add_geofence_options(*command, options->saved_charter, options->ends_fence);
+  add_geofence_options(command, options->saved_charter, options->ends_fence);
   declines->excludes("--save-charter");
-  command->add_option(
+  command.add_option(
       "--key", options->keys,
       std::string("A party's signing key (default: the keys in the local installation): ") +
           signer_help);
-  add_authority_options(*command, options->authority,
+  add_authority_options(command, options->authority,
                         "URL of the authority (default: the local installation's)");
-  command->footer("Example: daymark fleet admit --all");
-  session.on_run(*command, [options, &session] { return admit(*options, session); });
+  command.footer("Example: daymark fleet admit --all");
+  session.on_run(command, [options, &session] { return admit(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>
 
@@ -117,36 +118,29 @@ Outcome<Exit> run_backup_check(BackupCheckOptions options, const Session& sessio
   return Exit::success;
 }
 
-void add_backup_check(CLI::App& family, Session& session) {
-  auto options = std::make_shared<BackupCheckOptions>();
-  CLI::App* command = family.add_subcommand(
-      "check",
-      "Check that a backup or a stopped authority's directory is intact, and whether it is behind "
-      "the witnesses and mirrors");
-  command->add_option("directory", options->directory,
-                      "Directory to check (default: the installation's authority)");
-  command->add_option("--charter", options->charter,
-                      "The fleet's charter file (default: the installation's)");
-  command->footer("Example: daymark verify backup backups/monday --charter fleet.charter");
-  session.on_run(*command, [options, &session] { return run_backup_check(*options, session); });
-}
-
 }  // namespace
 
-void add_backup(CLI::App& family, Session& session) {
+void define_verify_backup(CLI::App& command, Session& session) {
+  auto options = std::make_shared<BackupCheckOptions>();
+  command.add_option("directory", options->directory,
+                     "Directory to check (default: the installation's authority)");
+  command.add_option("--charter", options->charter,
+                     "The fleet's charter file (default: the installation's)");
+  command.footer("Example: daymark verify backup backups/monday --charter fleet.charter");
+  session.on_run(command, [options, &session] { return run_backup_check(*options, session); });
+}
+
+void define_fleet_backup(CLI::App& command, Session& session) {
   auto options = std::make_shared<BackupOptions>();
-  CLI::App* command =
-      family.add_subcommand("backup", "Back up an authority's directory while it is running");
-  command->add_option("directory", options->directory,
-                      "The authority's directory (default: the installation's)");
-  command->add_option("--out", options->out,
-                      "Backup directory to create (default: backups/TIME in the installation)");
-  command->add_flag("--with-keys", options->with_keys,
-                    "Also copy the installation's secret keys, credentials and settings, so that "
-                    "it can be restored on a new machine");
-  command->footer("Example: daymark fleet backup --out /mnt/backups/monday");
-  session.on_run(*command, [options, &session] { return run_backup(*options, session); });
-  add_backup_check(family, session);
+  command.add_option("directory", options->directory,
+                     "The authority's directory (default: the installation's)");
+  command.add_option("--out", options->out,
+                     "Backup directory to create (default: backups/TIME in the installation)");
+  command.add_flag("--with-keys", options->with_keys,
+                   "Also copy the installation's secret keys, credentials and settings, so that "
+                   "it can be restored on a new machine");
+  command.footer("Example: daymark fleet backup --out /mnt/backups/monday");
+  session.on_run(command, [options, &session] { return run_backup(*options, session); });
 }
 
 }  // namespace daymark::cli

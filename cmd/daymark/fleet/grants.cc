@@ -1,5 +1,6 @@
 // daymark fleet grant|revoke|grants: manages the credentials for a fleet's server.
 
+#include "common/commands.h"
 #include "common/home.h"
 #include "fleet/store.h"
 #include <fmt/format.h>
@@ -101,40 +102,38 @@ Outcome<Exit> list_grants(const StoreOptions& place, const Session& session) {
   return Exit::success;
 }
 
-void add_grant(CLI::App& family, Session& session) {
-  auto options = std::make_shared<GrantOptions>();
-  CLI::App* command = family.add_subcommand("grant", "Create a credential for a role");
-  add_store_options(*command, options->place.folder, options->place.store);
-  command
-      ->add_option("--role", options->role,
-                   "Role to grant: admin, operator, signer, agent, auditor or monitor")
-      ->required();
-  command->add_option("--chip", options->chip,
-                      "GPUs that an agent credential covers: one chip ID, 'own' (the GPUs of the "
-                      "host that uses it) or 'any'");
-  command->add_option("--out", options->out, "File to write the credential to (mode 0600)")
-      ->required();
-  command->footer("Example: daymark fleet grant --data-dir auth --role auditor --out auditor.cred");
-  session.on_run(*command, [options, &session] { return grant(*options, session); });
-}
-
 }  // namespace
 
-void add_grants(CLI::App& family, Session& session) {
-  add_grant(family, session);
+void define_fleet_grant(CLI::App& command, Session& session) {
+  auto options = std::make_shared<GrantOptions>();
+  add_store_options(command, options->place.folder, options->place.store);
+  command
+      .add_option("--role", options->role,
+                  "Role to grant: admin, operator, signer, agent, auditor or monitor")
+      ->required();
+  command.add_option("--gpu", options->chip,
+                     "GPUs that an agent credential covers: one chip ID, 'own' (the GPUs of the "
+                     "host that uses it) or 'any'");
+  command.add_option("--out", options->out, "File to write the credential to (mode 0600)")
+      ->required();
+  command.footer("Example: daymark fleet grant --data-dir auth --role auditor --out auditor.cred");
+  session.on_run(command, [options, &session] { return grant(*options, session); });
+}
+
+void define_fleet_revoke(CLI::App& command, Session& session) {
   auto place = std::make_shared<StoreOptions>();
   auto id = std::make_shared<std::string>();
-  CLI::App* revoke_command = family.add_subcommand("revoke", "Revoke a credential immediately");
-  revoke_command->add_option("id", *id, "Credential ID, as listed by `daymark fleet grants`")
-      ->required();
-  add_store_options(*revoke_command, place->folder, place->store);
-  revoke_command->footer("Example: daymark fleet revoke 5c1f0a2b3c4d5e6f --data-dir auth");
-  session.on_run(*revoke_command, [place, id, &session] { return revoke(*place, *id, session); });
-  CLI::App* list_command =
-      family.add_subcommand("grants", "List the credentials that this authority has granted");
-  add_store_options(*list_command, place->folder, place->store);
-  list_command->footer("Example: daymark fleet grants --data-dir auth");
-  session.on_run(*list_command, [place, &session] { return list_grants(*place, session); });
+  command.add_option("id", *id, "Credential ID, as listed by `daymark fleet grants`")->required();
+  add_store_options(command, place->folder, place->store);
+  command.footer("Example: daymark fleet revoke 5c1f0a2b3c4d5e6f --data-dir auth");
+  session.on_run(command, [place, id, &session] { return revoke(*place, *id, session); });
+}
+
+void define_fleet_grants(CLI::App& command, Session& session) {
+  auto place = std::make_shared<StoreOptions>();
+  add_store_options(command, place->folder, place->store);
+  command.footer("Example: daymark fleet grants --data-dir auth");
+  session.on_run(command, [place, &session] { return list_grants(*place, session); });
 }
 
 }  // namespace daymark::cli

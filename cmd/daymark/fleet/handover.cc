@@ -1,6 +1,7 @@
 #include "fleet/handover.h"
 
 #include "common/amending.h"
+#include "common/commands.h"
 #include "fleet/production.h"
 
 #include "daymark/authority/client/charter_history.h"
@@ -56,26 +57,22 @@ Outcome<void> delete_handed_over(const installation::Directory& directory,
   return installation::finish_handover(directory, fetch, clock, wait);
 }
 
-void add_handover(CLI::App& up, Session& session) {
-  add_up_production(up, session);
+void define_fleet_handover(CLI::App& command, Session& session) {
   auto options = std::make_shared<HandoverOptions>();
-  CLI::App* command = up.add_subcommand("handover",
-                                        "Hand a party's role over to a new key, with an amendment "
-                                        "that takes effect after the notice period");
   command
-      ->add_option("party", options->change.party,
-                   "Party to hand over: owner, maker, regulator or authority")
+      .add_option("party", options->change.party,
+                  "Party to hand over: owner, maker, regulator or authority")
       ->required();
   command
-      ->add_option("keys", options->files,
-                   "The party's new public key file, optionally followed by a spare key")
+      .add_option("keys", options->files,
+                  "The party's new public key file, optionally followed by a spare key")
       ->required()
       ->expected(1, 2);
-  add_key_change_options(*command, options->change);
-  command->footer(
+  add_key_change_options(command, options->change);
+  command.footer(
       "Example: daymark fleet handover owner owner.pub owner-spare.pub\n"
       "To hand over all parties at once, use `daymark fleet production`.");
-  session.on_run(*command, [options, &session] { return hand_party_over(*options, session); });
+  session.on_run(command, [options, &session] { return hand_party_over(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -9,8 +9,6 @@
 
 namespace daymark::cli {
 
-void add_handover(CLI::App& up, Session& session);
-
 /// Calls installation::finish_handover with the charter of the installation's authority.
 [[nodiscard]] Outcome<void> delete_handed_over(const installation::Directory& directory,
                                                const installation::Context& context, Clock& clock,

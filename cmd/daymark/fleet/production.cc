@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "common/amending.h"
+#include "common/commands.h"
 #include "common/order_summary.h"
 #include "common/profile_option.h"
 #include <fmt/format.h>
@@ -210,45 +211,41 @@ class ProductionRun {
 
 }  // namespace
 
-void add_up_production(CLI::App& up, Session& session) {
+void define_fleet_production(CLI::App& command, Session& session) {
   auto options = std::make_shared<ProductionOptions>();
-  CLI::App* command = up.add_subcommand("production",
-                                        "Turn a trial or a metering fleet into a production fleet: "
-                                        "hand over all keys and admit independent witnesses, "
-                                        "mirrors and beacons in one amendment");
-  command->add_option(
+  command.add_option(
       "--parties", options->request.parties,
       "Directory with the parties' public keys: owner.pub, maker.pub, regulator.pub, "
       "authority.pub, and NAME-spare.pub for each spare key (default: the parties keep their "
       "present keys)");
   command
-      ->add_option("--faults", options->request.faults,
-                   "Number of beacon operators that may lie, f. It needs 3f+1 beacons (default: "
-                   "as many as the beacons allow)")
+      .add_option("--faults", options->request.faults,
+                  "Number of beacon operators that may lie, f. It needs 3f+1 beacons (default: "
+                  "as many as the beacons allow)")
       ->check(CLI::Range(1, 2));
   command
-      ->add_option("--silence", options->silence,
-                   "What a licensed GPU does when licences stop arriving: lapse stops it, and "
-                   "observe lifts its limits (default: lapse, or observe if the charter is "
-                   "owner-controlled)")
+      .add_option("--silence", options->silence,
+                  "What a licensed GPU does when licences stop arriving: lapse stops it, and "
+                  "observe lifts its limits (default: lapse, or observe if the charter is "
+                  "owner-controlled)")
       ->check(CLI::IsMember({"lapse", "observe"}));
-  add_profile_option(*command, options->request.owner_controlled,
+  add_profile_option(command, options->request.owner_controlled,
                      " (default: as in the charter in force)");
-  command->add_flag("--check", options->check,
-                    "Only print the checklist and the changes. The exit status is 1 if something "
-                    "is missing");
-  command->add_option(
+  command.add_flag("--check", options->check,
+                   "Only print the checklist and the changes. The exit status is 1 if something "
+                   "is missing");
+  command.add_option(
       "--key", options->keys,
       std::string("A party's present key to sign with (default: the keys in the installation): ") +
           signer_help);
-  command->add_option("--out", options->out,
-                      "Directory for the parties' access directories (default: parties, in the "
-                      "installation directory)");
-  add_geofence_options(*command, options->saved_charter, options->ends_fence);
-  command->get_option("--check")->excludes("--save-charter");
-  command->add_option("--dir", options->directory, home_help);
-  command->footer("Example: daymark fleet production --parties public-keys");
-  session.on_run(*command, [options, &up, &session]() -> Outcome<Exit> {
+  command.add_option("--out", options->out,
+                     "Directory for the parties' access directories (default: parties, in the "
+                     "installation directory)");
+  add_geofence_options(command, options->saved_charter, options->ends_fence);
+  command.get_option("--check")->excludes("--save-charter");
+  command.add_option("--dir", options->directory, home_help);
+  command.footer("Example: daymark fleet production --parties public-keys");
+  session.on_run(command, [options, &up, &session]() -> Outcome<Exit> {
     for (const char* const option : {"--parties", "--profile"}) {
       if (up.count(option) > 0)
         return refuse(errc::usage_wrong, option, "Put this option after `production`.");

@@ -3,8 +3,4 @@
 
 #include "common/session.h"
 
-namespace daymark::cli {
-
-void add_up_production(CLI::App& up, Session& session);
-
-}  // namespace daymark::cli
+namespace daymark::cli {}  // namespace daymark::cli

@@ -3,6 +3,7 @@
 
 #include <filesystem>
 
+#include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -221,47 +222,42 @@ Outcome<Exit> run_open_entries(const OpenEntriesOptions& options, const Session&
   return exit_of(is_all);
 }
 
-void add_open_entries(CLI::App& family, Session& session) {
-  auto options = std::make_shared<OpenEntriesOptions>();
-  CLI::App* command = family.add_subcommand(
-      "open", "As a party, open the sealed log entries that a restore of the authority needs");
-  command->add_option("file", options->file, "File written by `daymark fleet restore`")->required();
-  command->add_option("--key", options->keys, "The party's secret key file (repeatable)")
-      ->allow_extra_args(false)
-      ->required();
-  command->add_option("--out", options->out, "File to write")->required();
-  command->footer(
-      "Example: daymark fleet open-entries restore.sealed --key owner.key --out restore.opened");
-  session.on_run(*command, [options, &session] { return run_open_entries(*options, session); });
-}
-
 }  // namespace
 
-void add_restore(CLI::App& family, Session& session) {
+void define_fleet_open_entries(CLI::App& command, Session& session) {
+  auto options = std::make_shared<OpenEntriesOptions>();
+  command.add_option("file", options->file, "File written by `daymark fleet restore`")->required();
+  command.add_option("--key", options->keys, "The party's secret key file (repeatable)")
+      ->allow_extra_args(false)
+      ->required();
+  command.add_option("--out", options->out, "File to write")->required();
+  command.footer(
+      "Example: daymark fleet open-entries restore.sealed --key owner.key --out restore.opened");
+  session.on_run(command, [options, &session] { return run_open_entries(*options, session); });
+}
+
+void define_fleet_restore(CLI::App& command, Session& session) {
   auto options = std::make_shared<RestoreOptions>();
-  CLI::App* command = family.add_subcommand(
-      "restore", "Restore a stopped authority from a backup, and catch up from the mirrors");
-  command->add_option("backup", options->request.backup,
-                      "Backup directory (default: catch up the authority's directory as it is)");
-  command->add_option("--dir", options->request.directory,
-                      "The authority's directory (default: the installation's)");
-  command->add_option("--charter", options->charter,
-                      "The fleet's first charter (default: the installation's)");
+  command.add_option("backup", options->request.backup,
+                     "Backup directory (default: catch up the authority's directory as it is)");
+  command.add_option("--data-dir", options->request.directory,
+                     "The authority's directory (default: the installation's)");
+  command.add_option("--charter", options->charter,
+                     "The fleet's first charter (default: the installation's)");
   const auto add_list = [command](const char* name, std::vector<std::string>& to,
                                   const char* help) {
-    command->add_option(name, to, help)->allow_extra_args(false);
+    command.add_option(name, to, help)->allow_extra_args(false);
   };
   add_list("--key", options->keys,
            "A party's secret key file, to open the orders logged after the backup (repeatable)");
   add_list("--opened", options->opened,
            "File written by `daymark fleet open-entries` (repeatable)");
-  add_list("--mirror", options->request.mirrors,
+  add_list("--mirror-url", options->request.mirrors,
            "URL or directory of another mirror or witness to fetch from (repeatable)");
-  command->add_flag("--skip-unreachable", options->request.skip_unreachable,
-                    "Continue without witnesses and mirrors that are lost for good");
-  command->footer("Example: daymark fleet restore /mnt/backups/monday");
-  session.on_run(*command, [options, &session] { return run_restore(*options, session); });
-  add_open_entries(family, session);
+  command.add_flag("--skip-unreachable", options->request.skip_unreachable,
+                   "Continue without witnesses and mirrors that are lost for good");
+  command.footer("Example: daymark fleet restore /mnt/backups/monday");
+  session.on_run(command, [options, &session] { return run_restore(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -81,17 +81,15 @@ Outcome<Exit> uninstall(const UninstallOptions& options, const Session& session)
 
 }  // namespace
 
-void add_uninstall(CLI::App& app, Session& session) {
+void define_fleet_uninstall(CLI::App& command, Session& session) {
   auto options = std::make_shared<UninstallOptions>();
-  CLI::App* command = app.add_subcommand(
-      "uninstall", "Stop Daymark on this machine and remove its installation directory");
-  command->add_option("--dir", options->directory, home_help);
-  command->add_flag("--yes", options->is_confirmed,
-                    "Confirm the removal. Without it, the command lists what would be lost");
-  command->add_flag("--discard-data", options->discards_data,
-                    "Also delete enrolled GPUs' state, usage records, secret keys and the log");
-  command->footer("Example: daymark fleet uninstall --yes");
-  session.on_run(*command, [options, &session] { return uninstall(*options, session); });
+  command.add_option("--dir", options->directory, home_help);
+  command.add_flag("--yes", options->is_confirmed,
+                   "Confirm the removal. Without it, the command lists what would be lost");
+  command.add_flag("--discard-data", options->discards_data,
+                   "Also delete enrolled GPUs' state, usage records, secret keys and the log");
+  command.footer("Example: daymark fleet uninstall --yes");
+  session.on_run(command, [options, &session] { return uninstall(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -226,47 +226,45 @@ class WatchRun {
 
 }  // namespace
 
-void add_watch(CLI::App& app, Session& session) {
+void define_fleet_watch(CLI::App& command, Session& session) {
   auto options = std::make_shared<WatchCommand>();
-  CLI::App* command = app.add_subcommand(
-      "watch", "Verify the log, and send notifications of proposals, restrictions and deadlines");
   CLI::Option* webhook =
       command
-          ->add_option("--webhook", options->webhook.url,
-                       "URL to post each event to, in the format of Alertmanager's /api/v2/alerts")
+          .add_option("--webhook", options->webhook.url,
+                      "URL to post each event to, in the format of Alertmanager's /api/v2/alerts")
           ->envname("DAYMARK_WEBHOOK");
   command
-      ->add_option("--webhook-tls-ca", options->webhook.trust.ca_file,
-                   "File of CA certificates to trust for the webhook")
+      .add_option("--webhook-tls-ca", options->webhook.trust.ca_file,
+                  "File of CA certificates to trust for the webhook")
       ->needs(webhook);
   command
-      ->add_option("--command", options->command,
-                   "Shell command to run for each event, with the text as its input and the first "
-                   "line in $DAYMARK_EVENT_SUMMARY")
+      .add_option("--command", options->command,
+                  "Shell command to run for each event, with the text as its input and the first "
+                  "line in $DAYMARK_EVENT_SUMMARY")
       ->envname("DAYMARK_WATCH_COMMAND");
-  CLI::Option* metrics = command->add_option("--metrics", options->metrics,
-                                             "HOST:PORT on which to serve metrics for Prometheus. "
-                                             "Anyone who reaches the address can read them");
-  command->add_option(
+  CLI::Option* metrics = command.add_option("--metrics", options->metrics,
+                                            "HOST:PORT on which to serve metrics for Prometheus. "
+                                            "Anyone who reaches the address can read them");
+  command.add_option(
       "--key", options->key,
       std::string("A party's key (default: that of `daymark login`): ") + signer_help);
-  command->add_option("--opening-key", options->opening_key,
-                      "File with the party's decryption key, if --key is in an HSM");
+  command.add_option("--opening-key", options->opening_key,
+                     "File with the party's decryption key, if --key is in an HSM");
   command
-      ->add_option("--log-url", options->log_urls,
-                   "URL to read the log from (default: the authority, and the charter's mirrors if "
-                   "it fails). Repeat it for a standby log")
+      .add_option("--log-url", options->log_urls,
+                  "URL to read the log from (default: the authority, and the charter's mirrors if "
+                  "it fails). Repeat it for a standby log")
       ->expected(1)
       ->take_all();
-  command->add_option("--every", options->every, "Interval between checks")->capture_default_str();
+  command.add_option("--every", options->every, "Interval between checks")->capture_default_str();
   command
-      ->add_flag("--once", options->once,
-                 "Check once and list the current events. The exit status is 1 if there are any, "
-                 "and 3 if the check is incomplete")
+      .add_flag("--once", options->once,
+                "Check once and list the current events. The exit status is 1 if there are any, "
+                "and 3 if the check is incomplete")
       ->excludes(metrics);
-  command->add_option("--dir", options->directory, home_help);
-  command->footer("Example: daymark fleet watch --webhook http://127.0.0.1:9093/api/v2/alerts");
-  session.on_run(*command, [options, &session] { return WatchRun(*options, session).run(); });
+  command.add_option("--dir", options->directory, home_help);
+  command.footer("Example: daymark fleet watch --webhook http://127.0.0.1:9093/api/v2/alerts");
+  session.on_run(command, [options, &session] { return WatchRun(*options, session).run(); });
 }
 
 }  // namespace daymark::cli

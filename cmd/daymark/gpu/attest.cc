@@ -1,6 +1,7 @@
 #include "gpu/attest.h"
 
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/governor_access.h"
 #include <fmt/format.h>
 
@@ -132,40 +133,37 @@ Outcome<evidence::TpmVerdict> ask_tpm_verdict(const std::string& socket, const T
   return agent::verify_tpm_binding(agent::socket_transport(socket), std::move(how), random);
 }
 
-void add_chip_attest(CLI::App& family, Session& session) {
+void define_gpu_attest(CLI::App& command, Session& session) {
   auto options = std::make_shared<AttestOptions>();
-  CLI::App* command = family.add_subcommand(
-      "attest", "Get an attestation from a GPU, bound to its host's TPM or to other evidence");
-  add_governor_options(*command, options->governor);
-  command->add_option("--nonce", options->nonce,
-                      "Nonce to include, as 64 hexadecimal digits (default: random)");
-  command->add_option("--out", options->out, "File to write")->required();
-  command->add_flag("--eat", options->eat, "Write only the governor's own attestation token (EAT)");
-  command->add_option(
+  add_governor_options(command, options->governor);
+  command.add_option("--nonce", options->nonce,
+                     "Nonce to include, as 64 hexadecimal digits (default: random)");
+  command.add_option("--out", options->out, "File to write")->required();
+  command.add_flag("--eat", options->eat, "Write only the governor's own attestation token (EAT)");
+  command.add_option(
       "--submodule", options->submodules,
       "Evidence for the attestation to cover, as NAME=FILE: a device report, TPM quote or "
       "attestation token. You can give up to 4. The output is a detached EAT bundle");
-  command->add_option("--tpm-submodule", options->tpm,
-                      "Include evidence from the host's TPM as a submodule with this name");
-  command->footer(
+  command.add_option("--tpm-submodule", options->tpm,
+                     "Include evidence from the host's TPM as a submodule with this name");
+  command.footer(
       "Example: daymark gpu attest --governor g.sock --nonce 5c1f… "
       "--submodule nvidia-gpu-0=report.json --tpm-submodule tpm --out chip.eat");
-  session.on_run(*command, [options, &session] { return attest(*options, session); });
+  session.on_run(command, [options, &session] { return attest(*options, session); });
 }
 
-void add_verify_tpm(CLI::App& family, Session& session) {
+void define_verify_tpm(CLI::App& command, Session& session) {
   auto options = std::make_shared<VerifyTpmOptions>();
-  CLI::App* command = family.add_subcommand("tpm", "Verify an attestation that is bound to a TPM");
-  command->add_option("file", options->file, "Attestation file from `daymark gpu attest`")
+  command.add_option("file", options->file, "Attestation file from `daymark gpu attest`")
       ->required();
-  add_tpm_trust(*command, options->trust);
-  command->add_option("--nonce", options->nonce, "Nonce that you sent, as 64 hexadecimal digits");
-  command->add_option("--as-of", options->as_of,
-                      "Check certificate validity at this time, in RFC 3339 format (default: now)");
-  command->footer(
+  add_tpm_trust(command, options->trust);
+  command.add_option("--nonce", options->nonce, "Nonce that you sent, as 64 hexadecimal digits");
+  command.add_option("--as-of", options->as_of,
+                     "Check certificate validity at this time, in RFC 3339 format (default: now)");
+  command.footer(
       "Example: daymark verify tpm chip.attested --tpm-document chip.tpm-enrolment "
       "--maker maker.pub --nonce 5c1f…");
-  session.on_run(*command, [options, &session] { return verify_tpm(*options, session); });
+  session.on_run(command, [options, &session] { return verify_tpm(*options, session); });
 }
 
 }  // namespace daymark::cli

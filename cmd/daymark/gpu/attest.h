@@ -26,7 +26,4 @@ CLI::Option* add_tpm_trust(CLI::App& command, TpmTrust& trust);
                                                             const TpmTrust& trust,
                                                             UnixMillis as_of);
 
-void add_chip_attest(CLI::App& family, Session& session);
-void add_verify_tpm(CLI::App& family, Session& session);
-
 }  // namespace daymark::cli

@@ -1,5 +1,6 @@
 // daymark gpu deny|restore: denies one GPU its licence on the grounds of a finding, and ends that.
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/proposing.h"
@@ -271,60 +272,54 @@ void add_case_key_option(CLI::App& command, std::vector<std::string>& keys) {
       ->take_all();
 }
 
-void add_chip_restore(CLI::App& family, Session& session) {
-  auto options = std::make_shared<DenyOptions>();
-  CLI::App* command = family.add_subcommand(
-      "restore", "End the denial of a GPU's licence, or withdraw the case for one");
-  command->add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
-  add_case_key_option(*command, options->keys);
-  add_authority_options(*command, options->authority);
-  command->footer(
-      "Example: daymark gpu restore node7/gpu0\n"
-      "From edition 3 of the charter, ending a denial needs the signatures of a resume order.");
-  session.on_run(*command, [options, &session] { return restore_chip(*options, session); });
-}
-
 }  // namespace
 
-void add_chip_deny(CLI::App& family, Session& session) {
+void define_gpu_restore(CLI::App& command, Session& session) {
   auto options = std::make_shared<DenyOptions>();
-  CLI::App* command = family.add_subcommand(
-      "deny", "Open, show, answer or sign the case for denying a GPU its licence");
-  CLI::Option* chip = command->add_option(
+  command.add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
+  add_case_key_option(command, options->keys);
+  add_authority_options(command, options->authority);
+  command.footer(
+      "Example: daymark gpu restore node7/gpu0\n"
+      "From edition 3 of the charter, ending a denial needs the signatures of a resume order.");
+  session.on_run(command, [options, &session] { return restore_chip(*options, session); });
+}
+
+void define_gpu_deny(CLI::App& command, Session& session) {
+  auto options = std::make_shared<DenyOptions>();
+  CLI::Option* chip = command.add_option(
       "chip", options->chip, std::string("The GPU's ") + chip_help + ". Omit it to list the cases");
   CLI::Option* rule =
-      command->add_option("--rule", options->rule, "Open a case: the rule that was broken")
+      command.add_option("--rule", options->rule, "Open a case: the rule that was broken")
           ->needs(chip);
-  command->add_option("--evidence", options->evidence, "File to cite as evidence (repeatable)")
+  command.add_option("--evidence", options->evidence, "File to cite as evidence (repeatable)")
       ->needs(rule);
-  command->add_option("--code", options->code, "Short name of the rule")
+  command.add_option("--code", options->code, "Short name of the rule")
       ->capture_default_str()
       ->needs(rule);
   command
-      ->add_option("--answer-within", options->answer_within,
-                   "How long the owner has to answer (default: 7d, or the charter's notice period "
-                   "if that is longer)")
+      .add_option("--answer-within", options->answer_within,
+                  "How long the owner has to answer (default: 7d, or the charter's notice period "
+                  "if that is longer)")
       ->needs(rule);
-  command->add_option("--case", options->id, "ID of the case to sign or answer")
+  command.add_option("--case", options->id, "ID of the case to sign or answer")
       ->needs(chip)
       ->excludes(rule);
   command
-      ->add_option("--answer", options->answer, "The owner's answer, which needs the owner's key")
+      .add_option("--answer", options->answer, "The owner's answer, which needs the owner's key")
       ->needs(chip);
   command
-      ->add_option(
-          "--appeal-within", options->appeal_within,
-          "How long the owner has to appeal; the first signer sets it (default: 7d, or the "
-          "charter's appeal period if that is longer)")
+      .add_option("--appeal-within", options->appeal_within,
+                  "How long the owner has to appeal; the first signer sets it (default: 7d, or the "
+                  "charter's appeal period if that is longer)")
       ->needs(chip);
-  add_case_key_option(*command, options->keys);
-  session.add_yes_option(*command);
-  add_authority_options(*command, options->authority);
-  command->footer(
+  add_case_key_option(command, options->keys);
+  session.add_yes_option(command);
+  add_authority_options(command, options->authority);
+  command.footer(
       "Example: daymark gpu deny node7/gpu0 --rule 'The GPU left its site.' --evidence "
       "verdict.json");
-  session.on_run(*command, [options, &session] { return deny_chip(*options, session); });
-  add_chip_restore(family, session);
+  session.on_run(command, [options, &session] { return deny_chip(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -116,68 +116,58 @@ Outcome<Exit> list_chips(const ChipListOptions& options, const Session& session)
   return print_chips(client, session, options.host);
 }
 
-void add_chip_list(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ChipListOptions>();
-  CLI::App* command = family.add_subcommand("list", "List the fleet's GPUs");
-  command->add_option("--host", options->host, "List only the GPUs of this host");
-  add_authority_options(*command, options->authority);
-  command->footer("Example: daymark gpu list --host node7");
-  session.on_run(*command, [options, &session] { return list_chips(*options, session); });
-}
-
 }  // namespace
 
-void add_chip(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("chip", "List, inspect, replace and retire the fleet's GPUs");
-  family->require_subcommand(1);
+void define_gpu_list(CLI::App& command, Session& session) {
+  auto options = std::make_shared<ChipListOptions>();
+  command.add_option("--host", options->host, "List only the GPUs of this host");
+  add_authority_options(command, options->authority);
+  command.footer("Example: daymark gpu list --host node7");
+  session.on_run(command, [options, &session] { return list_chips(*options, session); });
+}
+
+void define_gpu_enroll(CLI::App& command, Session& session) {
   auto options = std::make_shared<EnrollOptions>();
-  CLI::App* command = family->add_subcommand("enroll", "Enrol a GPU under the fleet's charter");
-  command->add_option("--governor", options->socket, "Path of the governor's socket")->required();
-  add_authority_options(*command, options->authority);
+  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_authority_options(command, options->authority);
   command
-      ->add_option(
+      .add_option(
           "--maker-key", options->maker_key,
           std::string("The maker's key, which vouches for the GPU and its owner: ") + signer_help)
       ->required();
   command
-      ->add_option("--owner-key", options->owner_key,
-                   std::string("The owner's key, which consents to the charter: ") + signer_help)
+      .add_option("--owner-key", options->owner_key,
+                  std::string("The owner's key, which consents to the charter: ") + signer_help)
       ->required();
   command
-      ->add_option(
+      .add_option(
           "--key", options->signers,
           std::string("Key of a party that signs the enrolment (repeatable): ") + signer_help)
       ->required();
-  command->add_option("--model", options->model, "GPU model to record in the maker's voucher")
+  command.add_option("--gpu-model", options->model, "GPU model to record in the maker's voucher")
       ->capture_default_str();
-  command->add_option("--serial", options->serial, "Serial number to record in the maker's voucher")
+  command.add_option("--serial", options->serial, "Serial number to record in the maker's voucher")
       ->capture_default_str();
-  command->add_option("--tpm-document", options->tpm_document,
-                      "Verify the host's TPM by credential activation, and write the maker's "
-                      "signed record of it to this file");
-  command->footer("Example: daymark gpu enroll --governor g.sock --authority URL …");
-  session.on_run(*command, [options, &session] { return enroll(*options, session); });
+  command.add_option("--tpm-document", options->tpm_document,
+                     "Verify the host's TPM by credential activation, and write the maker's "
+                     "signed record of it to this file");
+  command.footer("Example: daymark gpu enroll --governor g.sock --authority URL …");
+  session.on_run(command, [options, &session] { return enroll(*options, session); });
+}
 
-  auto granted = std::make_shared<EmergencyOptions>();
-  CLI::App* more = family->add_subcommand(
-      "emergency", "Grant a GPU emergency running time as its owner, up to the charter's limit");
-  add_governor_options(*more, granted->governor);
-  more->add_option("--key", granted->key, std::string("The owner's signing key: ") + signer_help)
+void define_gpu_emergency(CLI::App& command, Session& session) {
+  auto options = std::make_shared<EmergencyOptions>();
+  add_governor_options(command, options->governor);
+  command.add_option("--key", options->key, std::string("The owner's signing key: ") + signer_help)
       ->required();
-  more->add_option("--for", granted->lasting, "Running time to grant, for example 2h")->required();
-  more->add_option("--text", granted->text, "Reason, which is recorded with the grant")->required();
-  more->footer(
+  command.add_option("--for", options->lasting, "Running time to grant, for example 2h")
+      ->required();
+  command.add_option("--reason", options->text, "Reason, which is recorded with the grant")
+      ->required();
+  command.footer(
       "Example: daymark gpu emergency --governor g.sock --key owner.key --for 2h "
       "--reason 'the log is down'");
-  session.on_run(*more, [granted, &session] { return emergency(*granted, session); });
-
-  add_chip_list(*family, session);
-  add_chip_show(*family, session);
-  add_chip_retire(*family, session);
-  add_chip_deny(*family, session);
-  add_chip_take_in(*family, session);
-  add_chip_attest(*family, session);
+  session.on_run(command, [options, &session] { return emergency(*options, session); });
 }
 
 }  // namespace daymark::cli

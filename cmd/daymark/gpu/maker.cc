@@ -68,27 +68,26 @@ void add_key(CLI::App& command, MakerOptions& options) {
 
 }  // namespace
 
-void add_maker(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("maker", "Issue certificates as a chip maker");
-  family->require_subcommand(1);
-  auto rooting = std::make_shared<MakerOptions>();
-  CLI::App* ca = family->add_subcommand("ca", "Create a root certificate for the maker's key");
-  add_key(*ca, *rooting);
-  ca->add_option("--name", rooting->name,
-                 "Name to put in the certificate (default: the key's name)");
-  ca->footer("Example: daymark gpu maker ca --key keys/maker.key --out maker-ca.pem");
-  session.on_run(*ca, [rooting, &session] { return make_root(*rooting, session); });
+void define_gpu_maker_ca(CLI::App& command, Session& session) {
+  auto options = std::make_shared<MakerOptions>();
+  add_key(command, *options);
+  command.add_option("--name", options->name,
+                     "Name to put in the certificate (default: the key's name)");
+  command.footer("Example: daymark gpu maker ca --key keys/maker.key --out maker-ca.pem");
+  session.on_run(command, [options, &session] { return make_root(*options, session); });
+}
 
-  auto certifying = std::make_shared<MakerOptions>();
-  CLI::App* chip = family->add_subcommand("certify", "Certify the identity of a running chip");
-  add_key(*chip, *certifying);
-  chip->add_option("--ca", certifying->root, "The maker's root certificate (PEM)")->required();
-  chip->add_option("--governor", certifying->socket, "Path of the governor's socket")->required();
-  chip->footer(
+void define_gpu_maker_certify(CLI::App& command, Session& session) {
+  auto options = std::make_shared<MakerOptions>();
+  add_key(command, *options);
+  command.add_option("--maker-root", options->root, "The maker's root certificate (PEM)")
+      ->required();
+  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  command.footer(
       "Example: daymark gpu maker certify --key maker.key --maker-root maker-ca.pem --governor "
       "g.sock "
       "--out chip.pem");
-  session.on_run(*chip, [certifying, &session] { return certify(*certifying, session); });
+  session.on_run(command, [options, &session] { return certify(*options, session); });
 }
 
 }  // namespace daymark::cli

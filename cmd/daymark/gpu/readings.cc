@@ -3,6 +3,7 @@
 #include <map>
 
 #include "common/chip_peak.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -229,13 +230,11 @@ Outcome<Exit> show_host(const std::string& asked, const Session& session) {
 
 }  // namespace
 
-void add_host_show(CLI::App& family, Session& session) {
+void define_gpu_readings(CLI::App& command, Session& session) {
   auto directory = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand(
-      "show", "Show each GPU's model, peak, links and load, as reported by its driver");
-  command->add_option("--dir", *directory, home_help);
-  command->footer("Example: daymark gpu readings --json");
-  session.on_run(*command, [directory, &session] { return show_host(*directory, session); });
+  command.add_option("--dir", *directory, home_help);
+  command.footer("Example: daymark gpu readings --json");
+  session.on_run(command, [directory, &session] { return show_host(*directory, session); });
 }
 
 }  // namespace daymark::cli

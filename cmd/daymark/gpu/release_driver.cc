@@ -1,6 +1,7 @@
 // daymark gpu release-driver and resume-driver: let go of the GPU driver for a reset or an
 // upgrade.
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include "gpu/driver_phrases.h"
 
@@ -53,25 +54,23 @@ Outcome<Exit> run_resume_driver(const DriverReleaseOptions& options, const Sessi
 
 }  // namespace
 
-void add_host_release_driver(CLI::App& family, Session& session) {
+void define_gpu_release_driver(CLI::App& command, Session& session) {
   auto options = std::make_shared<DriverReleaseOptions>();
-  CLI::App* release = family.add_subcommand(
-      "release-driver",
-      "Stop using the GPU driver for a while, to reset a GPU or upgrade the driver");
-  release->add_option("--dir", options->directory, home_help);
-  release
-      ->add_option(
+  command.add_option("--dir", options->directory, home_help);
+  command
+      .add_option(
           "--for", options->length,
           "Time after which metering resumes, at most 24h. It is recorded as a gap in usage")
       ->capture_default_str();
-  release->footer("Example: daymark gpu release-driver --for 30m");
-  session.on_run(*release, [options, &session] { return run_release_driver(*options, session); });
+  command.footer("Example: daymark gpu release-driver --for 30m");
+  session.on_run(command, [options, &session] { return run_release_driver(*options, session); });
+}
 
-  CLI::App* resume =
-      family.add_subcommand("resume-driver", "End `gpu release-driver` early and resume metering");
-  resume->add_option("--dir", options->directory, home_help);
-  resume->footer("Example: daymark gpu resume-driver");
-  session.on_run(*resume, [options, &session] { return run_resume_driver(*options, session); });
+void define_gpu_resume_driver(CLI::App& command, Session& session) {
+  auto options = std::make_shared<DriverReleaseOptions>();
+  command.add_option("--dir", options->directory, home_help);
+  command.footer("Example: daymark gpu resume-driver");
+  session.on_run(command, [options, &session] { return run_resume_driver(*options, session); });
 }
 
 }  // namespace daymark::cli

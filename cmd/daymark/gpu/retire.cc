@@ -1,6 +1,7 @@
 // daymark gpu retire|replace|reinstall: releases GPUs, and admits those that take their place.
 #include <algorithm>
 
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
@@ -170,35 +171,33 @@ void add_retirement_options(CLI::App& command, const std::shared_ptr<RetireOptio
 
 }  // namespace
 
-void add_chip_retire(CLI::App& family, Session& session) {
+void define_gpu_retire(CLI::App& command, Session& session) {
   auto options = std::make_shared<RetireOptions>();
-  CLI::App* retire =
-      family.add_subcommand("retire", "Release GPUs or a whole host from the fleet permanently");
   CLI::Option* chips =
-      retire->add_option("chips", options->chips, std::string("Each GPU's ") + chip_help);
-  retire->add_option("--host", options->host, "Release this host's GPUs and revoke its credential")
+      command.add_option("chips", options->chips, std::string("Each GPU's ") + chip_help);
+  command.add_option("--host", options->host, "Release this host's GPUs and revoke its credential")
       ->excludes(chips);
-  retire->footer("Example: daymark gpu retire node7/gpu0");
-  add_retirement_options(*retire, options, retirement_plan, session);
+  command.footer("Example: daymark gpu retire node7/gpu0");
+  add_retirement_options(command, options, retirement_plan, session);
+}
 
-  CLI::App* replace =
-      family.add_subcommand("replace", "Release a GPU and admit the one that replaces it");
-  replace
-      ->add_option_function<std::string>(
+void define_gpu_replace(CLI::App& command, Session& session) {
+  auto options = std::make_shared<RetireOptions>();
+  command
+      .add_option_function<std::string>(
           "old", [options](const std::string& text) { options->chips = {text}; },
           std::string("The old GPU's ") + chip_help)
       ->required();
-  replace->add_option("new", options->new_chip, std::string("The new GPU's ") + chip_help)
+  command.add_option("new", options->new_chip, std::string("The new GPU's ") + chip_help)
       ->required();
-  replace->footer("Example: daymark gpu replace node7/gpu0 node7/gpu8");
-  add_retirement_options(*replace, options, replacement_plan, session);
+  command.footer("Example: daymark gpu replace node7/gpu0 node7/gpu8");
+  add_retirement_options(command, options, replacement_plan, session);
+}
 
-  CLI::App* reinstall = family.add_subcommand(
-      "reinstall", "Admit the new chip IDs of a reinstalled host and release its old ones");
-  reinstall->add_option("host", options->host, "Name of the host, which has joined again")
-      ->required();
-  reinstall->footer("Example: daymark gpu reinstall node7");
-  add_retirement_options(*reinstall, options, reinstallation_plan, session);
+void define_gpu_reinstall(CLI::App& command, Session& session) {
+  command.add_option("host", options->host, "Name of the host, which has joined again")->required();
+  command.footer("Example: daymark gpu reinstall node7");
+  add_retirement_options(command, options, reinstallation_plan, session);
 }
 
 }  // namespace daymark::cli

@@ -1,5 +1,6 @@
 // daymark fleet return.
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/signers.h"
 #include <fmt/format.h>
@@ -55,27 +56,24 @@ Outcome<Exit> sign_return(ReturnOptions options, const Session& session) {
 
 }  // namespace
 
-void add_fleet_return(CLI::App& family, Session& session) {
+void define_gpu_return(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReturnOptions>();
-  CLI::App* command = family.add_subcommand(
-      "return",
-      "Sign a record that a board was returned to its maker, and which board replaced it");
-  command->add_option("serial", options->record.serial, "Serial number of the returned board")
+  command.add_option("serial", options->record.serial, "Serial number of the returned board")
       ->required();
-  command->add_option("--successor", options->record.successor,
-                      "Serial number of the replacement board");
-  command->add_option("--reference", options->record.reference, "The maker's case (RMA) number");
-  command->add_option("--at", options->at, "When the board was returned (RFC 3339; default: now)");
+  command.add_option("--successor", options->record.successor,
+                     "Serial number of the replacement board");
+  command.add_option("--reference", options->record.reference, "The maker's case (RMA) number");
+  command.add_option("--at", options->at, "When the board was returned (RFC 3339; default: now)");
   command
-      ->add_option("--key", options->key, std::string("The owner's or the maker's ") + signer_help)
+      .add_option("--key", options->key, std::string("The owner's or the maker's ") + signer_help)
       ->required();
-  command->add_option("--charter", options->charter, "Charter file (default: the installation's)");
-  command->add_option("--out", options->file, "Record file to write")->required();
-  command->footer(
+  command.add_option("--charter", options->charter, "Charter file (default: the installation's)");
+  command.add_option("--out", options->file, "Record file to write")->required();
+  command.footer(
       "Example: daymark gpu return 1653922012345 --successor 1653922099999 --reference 'RMA "
       "4711' "
       "--key owner.key --out gpu3.returned");
-  session.on_run(*command, [options, &session] { return sign_return(*options, session); });
+  session.on_run(command, [options, &session] { return sign_return(*options, session); });
 }
 
 }  // namespace daymark::cli

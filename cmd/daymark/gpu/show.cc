@@ -1,5 +1,6 @@
 // daymark gpu show: prints a GPU's record and each of its orders with its proof.
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>
 
@@ -79,19 +80,17 @@ Outcome<Exit> show_chip(const ShowOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_chip_show(CLI::App& family, Session& session) {
+void define_gpu_show(CLI::App& command, Session& session) {
   auto options = std::make_shared<ShowOptions>();
-  CLI::App* command = family.add_subcommand(
-      "show", "Show a GPU's state and every order that applies to it, with proof from the log");
-  command->add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
-  add_authority_options(*command, options->authority);
-  command->add_option("--charter", options->charter,
-                      "Charter file that lists the witnesses you trust (default: the charter that "
-                      "the authority reports)");
-  command->add_option("--proofs", options->proofs,
-                      "Directory to save the log entries and their proofs in");
-  command->footer("Example: daymark gpu show node7/gpu0 --authority URL --charter fleet.charter");
-  session.on_run(*command, [options, &session] { return show_chip(*options, session); });
+  command.add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
+  add_authority_options(command, options->authority);
+  command.add_option("--charter", options->charter,
+                     "Charter file that lists the witnesses you trust (default: the charter that "
+                     "the authority reports)");
+  command.add_option("--proofs", options->proofs,
+                     "Directory to save the log entries and their proofs in");
+  command.footer("Example: daymark gpu show node7/gpu0 --authority URL --charter fleet.charter");
+  session.on_run(command, [options, &session] { return show_chip(*options, session); });
 }
 
 }  // namespace daymark::cli

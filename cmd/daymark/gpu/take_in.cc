@@ -1,5 +1,6 @@
 // daymark gpu take-in: accepts a GPU that another fleet has transferred to this one.
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
@@ -30,19 +31,17 @@ Outcome<Exit> take_in(const TakeInOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_chip_take_in(CLI::App& family, Session& session) {
+void define_gpu_take_in(CLI::App& command, Session& session) {
   auto options = std::make_shared<TakeInOptions>();
-  CLI::App* command = family.add_subcommand(
-      "take-in", "Accept a GPU that another fleet has transferred to this one");
-  command->add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
-  add_authority_options(*command, options->authority);
-  add_other_authority(*command, options->former, "from", "URL of the former fleet's authority")
+  command.add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
+  add_authority_options(command, options->authority);
+  add_other_authority(command, options->former, "from", "URL of the former fleet's authority")
       ->required();
-  command->add_option(
+  command.add_option(
       "--charter", options->charter,
       "The former fleet's charter at the time of the transfer, if it has been amended since");
-  command->footer("Example: daymark gpu take-in ID --former-authority OLD_URL --authority URL");
-  session.on_run(*command, [options, &session] { return take_in(*options, session); });
+  command.footer("Example: daymark gpu take-in ID --former-authority OLD_URL --authority URL");
+  session.on_run(command, [options, &session] { return take_in(*options, session); });
 }
 
 }  // namespace daymark::cli

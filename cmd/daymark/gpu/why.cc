@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/localised.h"
@@ -166,20 +167,18 @@ Outcome<Exit> why(const WhyOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_why(CLI::App& app, Session& session) {
+void define_gpu_why(CLI::App& command, Session& session) {
   auto asked = std::make_shared<WhyOptions>();
-  CLI::App* command = app.add_subcommand(
-      "why", "Explain a GPU's state, who restricted it and how to lift the restriction");
   command
-      ->add_option("chip", asked->chip,
-                   "The GPU's name, HOST/NAME, serial number, or at least four digits of its ID")
+      .add_option("chip", asked->chip,
+                  "The GPU's name, HOST/NAME, serial number, or at least four digits of its ID")
       ->required();
-  command->add_option("--governor", asked->socket,
-                      "Path of the governor's socket (default: from the local installation)");
-  add_authority_options(*command, asked->authority,
+  command.add_option("--governor", asked->socket,
+                     "Path of the governor's socket (default: from the local installation)");
+  add_authority_options(command, asked->authority,
                         "URL of the authority, to look up orders and the GPUs of other hosts");
-  command->footer("Example: daymark gpu why gpu0");
-  session.on_run(*command, [asked, &session] {
+  command.footer("Example: daymark gpu why gpu0");
+  session.on_run(command, [asked, &session] {
     return localised_outcome(session.language(), why(*asked, session));
   });
 }

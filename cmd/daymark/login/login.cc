@@ -98,29 +98,27 @@ Outcome<Exit> log_in(const LoginCommand& options, const Session& session) {
 
 }  // namespace
 
-void add_login(CLI::App& app, Session& session) {
+void define_login(CLI::App& command, Session& session) {
   auto options = std::make_shared<LoginCommand>();
   installation::LoginRequest& request = options->request;
-  CLI::App* command = app.add_subcommand(
-      "login", "Save a fleet's address and your key, so that other commands need neither");
-  command->add_option("url", request.url, "URL of the authority (default: the saved one)");
-  command->add_option("--fingerprint", request.fingerprint,
-                      "Fingerprint of the fleet's first charter, as printed by `daymark up` "
-                      "(default: the saved one)");
-  CLI::Option* key = command->add_option(
+  command.add_option("url", request.url, "URL of the authority (default: the saved one)");
+  command.add_option("--fingerprint", request.fingerprint,
+                     "Fingerprint of the fleet's first charter, as printed by `daymark up` "
+                     "(default: the saved one)");
+  CLI::Option* key = command.add_option(
       "--key", request.key,
       std::string("A party's key, of which only the name is saved: ") + signer_help);
-  command->add_option("--credential", request.credential, "Credential file, in place of a key")
+  command.add_option("--credential", request.credential, "Credential file, in place of a key")
       ->excludes(key);
-  command->add_option("--tls-pin", request.tls_pin,
-                      "The authority's TLS pin, or several separated by commas");
-  command->add_option(
+  command.add_option("--tls-pin", request.tls_pin,
+                     "The authority's TLS pin, or several separated by commas");
+  command.add_option(
       "--tls-ca", request.tls_ca,
       "File of CA certificates to trust, or system (default: the saved trust, or system)");
-  command->add_option("--dir", options->directory, home_help);
-  command->footer(
+  command.add_option("--dir", options->directory, home_help);
+  command.footer(
       "Example: daymark login https://fleet.example.org --fingerprint 3f9a… --key owner.key");
-  session.on_run(*command, [options, &session] { return log_in(*options, session); });
+  session.on_run(command, [options, &session] { return log_in(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "common/commands.h"
 #include "common/governor_access.h"
 #include "common/home.h"
 #include "order/order_files.h"
@@ -91,14 +92,12 @@ Outcome<Exit> apply_resume(const OrderApplyOptions& options, const Session& sess
 
 }  // namespace
 
-void add_order_apply(CLI::App& family, Session& session) {
+void define_order_apply(CLI::App& command, Session& session) {
   auto options = std::make_shared<OrderApplyOptions>();
-  CLI::App* command = family.add_subcommand(
-      "apply", "Give a signed resume order to this machine's GPUs while the authority is down");
-  command->add_option("file", options->file, "Order file")->required();
-  add_governor_options(*command, options->governor);
-  command->footer("Example: daymark order apply resume.order");
-  session.on_run(*command, [options, &session] { return apply_resume(*options, session); });
+  command.add_option("file", options->file, "Order file")->required();
+  add_governor_options(command, options->governor);
+  command.footer("Example: daymark order apply resume.order");
+  session.on_run(command, [options, &session] { return apply_resume(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -3,8 +3,4 @@
 
 #include "common/session.h"
 
-namespace daymark::cli {
-
-void add_order_apply(CLI::App& family, Session& session);
-
-}  // namespace daymark::cli
+namespace daymark::cli {}  // namespace daymark::cli

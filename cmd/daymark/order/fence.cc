@@ -344,40 +344,37 @@ void require_zone_and_sites(const FenceOptions& options) {
 
 }  // namespace
 
-void add_fence(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("fence", "Compile and plan geofences that governors enforce themselves");
-  family->require_subcommand(1);
-  auto compiled = std::make_shared<FenceOptions>();
-  CLI::App* command = family->add_subcommand(
-      "compile", "Convert a geographic zone into limits on round-trip times");
-  add_common_options(*command, compiled);
+void define_order_fence_compile(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FenceOptions>();
+  add_common_options(command, options);
   command
-      ->add_option("--next-charter", compiled->next_charter,
-                   "Charter file of a planned amendment, after which the geofence must also hold "
-                   "(default with --fleet: that of a pending amendment)")
+      .add_option("--next-charter", options->next_charter,
+                  "Charter file of a planned amendment, after which the geofence must also hold "
+                  "(default with --fleet: that of a pending amendment)")
       ->excludes("--beacons");
-  command->add_option("--out", compiled->out,
-                      "Write the \"fence\" field for a licence terms file to this file");
-  command->footer(
+  command.add_option("--out", options->out,
+                     "Write the \"fence\" field for a licence terms file to this file");
+  command.footer(
       "Exits with status 1 and writes no --out file if honest GPUs would fail the geofence too "
       "often.\n"
       "Example: daymark order fence compile --fleet --not-country CN --out fence.json");
-  command->callback([compiled, &session] {
-    require_zone_and_sites(*compiled);
-    if (!compiled->fleet && compiled->charter.empty() && compiled->beacons.empty())
+  command.callback([options, &session] {
+    require_zone_and_sites(*options);
+    if (!options->fleet && options->charter.empty() && options->beacons.empty())
       throw CLI::RequiredError("one of --charter, --beacons");
-    session.run([&] { return compile(*compiled, session); });
+    session.run([&] { return compile(*options, session); });
   });
-  auto planned = std::make_shared<FenceOptions>();
-  command = family->add_subcommand("plan", "Calculate where a geofence needs beacons");
-  add_common_options(*command, planned);
-  command->add_option("--cost", planned->cost, "Cost of one beacon")->capture_default_str();
-  command->footer(
+}
+
+void define_order_fence_plan(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FenceOptions>();
+  add_common_options(command, options);
+  command.add_option("--cost", options->cost, "Cost of one beacon")->capture_default_str();
+  command.footer(
       "Example: daymark order fence plan --country DE --sites s.csv --beacons b.csv --cost 20000");
-  command->callback([planned, &session] {
-    require_zone_and_sites(*planned);
-    session.run([&] { return plan(*planned, session); });
+  command.callback([options, &session] {
+    require_zone_and_sites(*options);
+    session.run([&] { return plan(*options, session); });
   });
 }
 

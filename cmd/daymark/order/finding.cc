@@ -222,86 +222,77 @@ Outcome<Exit> show_finding(const FindingOptions& options, const Session& session
   return Exit::success;
 }
 
-void add_finding_draft(CLI::App& family, Session& session) {
+}  // namespace
+
+void define_order_finding_draft(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  CLI::App* command = family.add_subcommand(
-      "draft", "Write a notice that tells the owner about an alleged violation");
-  options->charter.add_to(*command);
-  command->add_option("--chip", options->chip,
-                      std::string("The GPU's ") + chip_help + " (default: the whole fleet)");
-  command->add_option("--code", options->code, "Short name of the rule, for example fence.left")
+  options->charter.add_to(command);
+  command.add_option("--gpu", options->chip,
+                     std::string("The GPU's ") + chip_help + " (default: the whole fleet)");
+  command.add_option("--code", options->code, "Short name of the rule, for example fence.left")
       ->required();
-  command->add_option("--rule", options->rule, "The rule, written as a sentence")->required();
-  command->add_option("--attestation", options->attestations,
-                      "Attestation file to cite as evidence");
-  command->add_option("--receipt", options->receipts, "Beacon receipt file to cite as evidence");
-  command->add_option("--verdict", options->verdicts, "Verdict file to cite as evidence");
-  command->add_option("--evidence", options->others, "Any other file to cite as evidence");
-  command->add_option("--answer-within", options->answer_within, "How long the owner has to answer")
+  command.add_option("--rule", options->rule, "The rule, written as a sentence")->required();
+  command.add_option("--attestation", options->attestations,
+                     "Attestation file to cite as evidence");
+  command.add_option("--receipt", options->receipts, "Beacon receipt file to cite as evidence");
+  command.add_option("--verdict", options->verdicts, "Verdict file to cite as evidence");
+  command.add_option("--evidence", options->others, "Any other file to cite as evidence");
+  command.add_option("--answer-within", options->answer_within, "How long the owner has to answer")
       ->capture_default_str();
-  command->add_option("--out", options->file, "Notice file to write")->required();
-  command->footer(
+  command.add_option("--out", options->file, "Notice file to write")->required();
+  command.footer(
       "Example: daymark order finding draft --charter c.charter --gpu 5c… --code fence.left --rule "
       "'The "
       "GPU left its geofence.' --verdict v.json --out n.finding");
-  session.on_run(*command, [options, &session] { return draft_finding(*options, session); });
+  session.on_run(command, [options, &session] { return draft_finding(*options, session); });
 }
 
-void add_finding_sign(CLI::App& family, Session& session) {
+void define_order_finding_sign(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  CLI::App* command = family.add_subcommand(
-      "sign", "Record and sign a decision, or add your signature to an existing one");
-  command->add_option("file", options->file, "Notice or finding file")->required();
+  command.add_option("file", options->file, "Notice or finding file")->required();
   command
-      ->add_option("--key", options->keys, std::string("Signing key (repeatable): ") + signer_help)
+      .add_option("--key", options->keys, std::string("Signing key (repeatable): ") + signer_help)
       ->required();
-  command->add_option("--decision", options->decision,
-                      "Text of the decision. The first signer must provide it");
-  command->add_flag("--dismiss", options->dismiss,
-                    "Dismiss the case, so that the finding can't be used to deny a licence");
-  command->add_option("--appeal-within", options->appeal_within, "How long the owner has to appeal")
+  command.add_option("--decision", options->decision,
+                     "Text of the decision. The first signer must provide it");
+  command.add_flag("--dismiss", options->dismiss,
+                   "Dismiss the case, so that the finding can't be used to deny a licence");
+  command.add_option("--appeal-within", options->appeal_within, "How long the owner has to appeal")
       ->capture_default_str();
-  options->charter.add_to(*command);
-  session.add_yes_option(*command);
-  command->footer(
+  options->charter.add_to(command);
+  session.add_yes_option(command);
+  command.footer(
       "Example: daymark order finding sign n.finding --key maker.key --charter c.charter");
-  session.on_run(*command, [options, &session] { return sign_one(*options, session); });
+  session.on_run(command, [options, &session] { return sign_one(*options, session); });
 }
 
-}  // namespace
-
-void add_finding(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "finding", "Draft, answer, sign and submit findings, the only grounds for denying a licence");
-  family->require_subcommand(1);
-  add_finding_draft(*family, session);
-  add_finding_sign(*family, session);
-
-  auto answered = std::make_shared<FindingOptions>();
-  CLI::App* answer = family->add_subcommand("answer", "Answer a notice as the owner");
-  answer->add_option("file", answered->file, "Notice file")->required();
-  answer
-      ->add_option("--key", answered->keys, std::string("The owner's signing key: ") + signer_help)
+void define_order_finding_answer(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FindingOptions>();
+  command.add_option("file", options->file, "Notice file")->required();
+  command
+      .add_option("--key", options->keys, std::string("The owner's signing key: ") + signer_help)
       ->required()
       ->expected(1);
-  answer->add_option("--text", answered->text, "Text of the owner's answer")->required();
-  answer->footer("Example: daymark order finding answer n.finding --key owner.key --text '…'");
-  session.on_run(*answer, [answered, &session] { return answer_finding(*answered, session); });
+  command.add_option("--text", options->text, "Text of the owner's answer")->required();
+  command.footer("Example: daymark order finding answer n.finding --key owner.key --text '…'");
+  session.on_run(command, [options, &session] { return answer_finding(*options, session); });
+}
 
-  auto submitted = std::make_shared<FindingOptions>();
-  CLI::App* submit = family->add_subcommand("submit", "Submit a signed finding to the log");
-  submit->add_option("file", submitted->file, "Finding file")->required();
-  add_authority_options(*submit, submitted->charter.authority);
-  submit->footer("Example: daymark order finding submit n.finding --authority URL");
-  session.on_run(*submit, [submitted, &session] { return submit_finding(*submitted, session); });
+void define_order_finding_submit(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FindingOptions>();
+  command.add_option("file", options->file, "Finding file")->required();
+  add_authority_options(command, options->charter.authority);
+  command.footer("Example: daymark order finding submit n.finding --authority URL");
+  session.on_run(command, [options, &session] { return submit_finding(*options, session); });
+}
 
-  auto shown = std::make_shared<FindingOptions>();
-  CLI::App* show = family->add_subcommand("show", "Verify a finding and print its contents");
-  show->add_option("file", shown->file, "Finding file, or the hash of a logged finding")
+void define_order_finding_show(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FindingOptions>();
+  command.add_option("file", options->file, "Finding file, or the hash of a logged finding")
       ->required();
-  shown->charter.add_to(*show);
-  show->footer("Example: daymark order finding show 4f… --authority URL");
-  session.on_run(*show, [shown, &session] { return show_finding(*shown, session); });
+  options->charter.add_to(command);
+  command.footer("Example: daymark order finding show 4f… --authority URL");
+  session.on_run(command, [options, &session] { return show_finding(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -356,87 +356,6 @@ void add_draft_destination(CLI::App& command, const std::shared_ptr<DraftOptions
   });
 }
 
-void add_draft(CLI::App& family, Session& session) {
-  auto options = std::make_shared<DraftOptions>();
-  CLI::App* command = family.add_subcommand("draft", "Write an unsigned order");
-  command->add_option("kind", options->kind, "Kind of order")
-      ->required()
-      ->check(CLI::IsMember(
-          {"suspend", "resume", "release", "policy", "firmware", "amend", "transfer", "license"}));
-  command->add_option("terms", options->terms,
-                      "JSON file of licence terms, instead of --for (license orders; see "
-                      "docs/reference/settings.md)");
-  add_authority_options(*command, options->authority,
-                        "URL of the authority, which provides the charter and sequence numbers "
-                        "(default: the local installation's)");
-  command->add_option(
-      "--chip", options->chips,
-      "GPUs that the order applies to, each by name, host/name, serial number or chip ID prefix "
-      "(default: the whole fleet; required for release and transfer)");
-  command->add_option("--reason", options->reason, "Reason, visible to all who may read it");
-  CLI::Option* lasting = command->add_option("--for", options->lasting,
-                                             "Duration of the suspension or licences, e.g. 12h");
-  command
-      ->add_option("--cluster", options->cluster,
-                   "Maximum number of GPUs that may work together (license orders)")
-      ->capture_default_str();
-  command
-      ->add_option("--allowance", options->allowance,
-                   "Compute allowance per GPU, in units of 10^12 operations (license orders)")
-      ->capture_default_str();
-  command
-      ->add_option(
-          "--confirms", options->confirms,
-          "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
-      ->excludes(lasting);
-  command->add_flag("--denials", options->ends_denials,
-                    "End denials instead of suspensions (resume orders)");
-  command->add_option("--expires", options->expires,
-                      "How long the order may take to reach the log, at most 14d (default: 2h; "
-                      "with --propose 7d, or 1d for a suspension)");
-  command->add_option(
-      "--not-before", options->not_before,
-      "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
-  command->add_option("--programs", options->programs,
-                      "List from `daymark gate approve` (policy orders)");
-  command->add_option(
-      "--until", options->until,
-      "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
-  add_firmware_options(*command, *options);
-  command->add_option("--new-charter", options->new_charter, "New charter (amend, transfer)");
-  command->add_option(
-      "--new-owner-key", options->new_owner_key,
-      "The new owner's signing key, which consents to the transfer (transfer orders)");
-  add_end_fence_option(*command, options->ends_fence);
-  add_draft_destination(*command, options, session);
-  command->footer(
-      "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --gpu 5c… "
-      "--for 12h --reason 'export review' --out s.order");
-}
-
-void add_batch(CLI::App& family, Session& session) {
-  auto options = std::make_shared<BatchOptions>();
-  CLI::App* command = family.add_subcommand("batch", "Draft licences for every enrolled GPU");
-  command
-      ->add_option("terms", options->terms,
-                   "JSON file of licence terms (see docs/reference/http-api.md)")
-      ->required();
-  add_authority_options(*command, options->authority);
-  command->add_option("--out", options->out, "Order file to write")->required();
-  command->footer("Example: daymark order batch terms.json --authority URL --out batch.order");
-  session.on_run(*command, [options, &session] { return batch(*options, session); });
-}
-
-void add_leaves(CLI::App& family, Session& session) {
-  auto options = std::make_shared<SignOptions>();
-  CLI::App* command =
-      family.add_subcommand("leaves", "Show and verify every licence and denial in a batch");
-  command->add_option("file", options->file, "Order file of the batch")->required();
-  add_authority_options(*command, options->authority);
-  command->footer("Example: daymark order leaves batch.order --authority URL --credential s.cred");
-  session.on_run(*command, [options, &session] { return leaves(*options, session); });
-}
-
 void add_charter_source(CLI::App& command, SignOptions& options) {
   CLI::Option* file = command.add_option("--charter", options.charter, "Charter file");
   CLI::Option* url =
@@ -450,53 +369,120 @@ void add_charter_source(CLI::App& command, SignOptions& options) {
 
 }  // namespace
 
-void add_order(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("order", "Draft, sign, submit and inspect orders");
-  family->require_subcommand(1);
-  add_draft(*family, session);
-  add_batch(*family, session);
-  add_order_propose(*family, session);
-  add_order_apply(*family, session);
-  add_leaves(*family, session);
-  add_order_appeal(*family, session);
+void define_order_draft(CLI::App& command, Session& session) {
+  auto options = std::make_shared<DraftOptions>();
+  command.add_option("kind", options->kind, "Kind of order")
+      ->required()
+      ->check(CLI::IsMember(
+          {"suspend", "resume", "release", "policy", "firmware", "amend", "transfer", "license"}));
+  command.add_option("terms", options->terms,
+                     "JSON file of licence terms, instead of --for (license orders; see "
+                     "docs/reference/settings.md)");
+  add_authority_options(command, options->authority,
+                        "URL of the authority, which provides the charter and sequence numbers "
+                        "(default: the local installation's)");
+  command.add_option(
+      "--gpu", options->chips,
+      "GPUs that the order applies to, each by name, host/name, serial number or chip ID prefix "
+      "(default: the whole fleet; required for release and transfer)");
+  command.add_option("--reason", options->reason, "Reason, visible to all who may read it");
+  CLI::Option* lasting = command.add_option("--for", options->lasting,
+                                            "Duration of the suspension or licences, e.g. 12h");
+  command
+      .add_option("--cluster", options->cluster,
+                  "Maximum number of GPUs that may work together (license orders)")
+      ->capture_default_str();
+  command
+      .add_option("--allowance", options->allowance,
+                  "Compute allowance per GPU, in units of 10^12 operations (license orders)")
+      ->capture_default_str();
+  command
+      .add_option(
+          "--confirms", options->confirms,
+          "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
+      ->excludes(lasting);
+  command.add_flag("--denials", options->ends_denials,
+                   "End denials instead of suspensions (resume orders)");
+  command.add_option("--expires", options->expires,
+                     "How long the order may take to reach the log, at most 14d (default: 2h; "
+                     "with --propose 7d, or 1d for a suspension)");
+  command.add_option(
+      "--not-before", options->not_before,
+      "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
+  command.add_option("--programs", options->programs,
+                     "List from `daymark gate approve` (policy orders)");
+  command.add_option(
+      "--until", options->until,
+      "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
+  add_firmware_options(command, *options);
+  command.add_option("--new-charter", options->new_charter, "New charter (amend, transfer)");
+  command.add_option(
+      "--new-owner-key", options->new_owner_key,
+      "The new owner's signing key, which consents to the transfer (transfer orders)");
+  add_end_fence_option(command, options->ends_fence);
+  add_draft_destination(command, options, session);
+  command.footer(
+      "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --gpu 5c… "
+      "--for 12h --reason 'export review' --out s.order");
+}
 
-  auto signing = std::make_shared<SignOptions>();
-  CLI::App* sign_command = family->add_subcommand("sign", "Add signatures to an order file");
-  sign_command->add_option("file", signing->file, "Order file")->required();
-  sign_command
-      ->add_option("--key", signing->keys, std::string("Signing key (repeatable): ") + signer_help)
+void define_order_batch(CLI::App& command, Session& session) {
+  auto options = std::make_shared<BatchOptions>();
+  command
+      .add_option("terms", options->terms,
+                  "JSON file of licence terms (see docs/reference/http-api.md)")
       ->required();
-  add_charter_source(*sign_command, *signing);
-  sign_command->add_flag("--without-leaves", signing->without_leaves,
-                         "Sign a licence batch without checking its licences and denials, because "
-                         "someone else has reviewed them");
-  session.add_yes_option(*sign_command);
-  sign_command->footer("Example: daymark order sign s.order --key owner.key --charter c.charter");
-  sign_command->final_callback(
-      [signing, &session] { session.run([&] { return sign(*signing, session); }); });
+  add_authority_options(command, options->authority);
+  command.add_option("--out", options->out, "Order file to write")->required();
+  command.footer("Example: daymark order batch terms.json --authority URL --out batch.order");
+  session.on_run(command, [options, &session] { return batch(*options, session); });
+}
 
+void define_order_leaves(CLI::App& command, Session& session) {
+  auto options = std::make_shared<SignOptions>();
+  command.add_option("file", options->file, "Order file of the batch")->required();
+  add_authority_options(command, options->authority);
+  command.footer("Example: daymark order leaves batch.order --authority URL --credential s.cred");
+  session.on_run(command, [options, &session] { return leaves(*options, session); });
+}
+
+void define_order_sign(CLI::App& command, Session& session) {
+  auto options = std::make_shared<SignOptions>();
+  command.add_option("file", options->file, "Order file")->required();
+  command
+      .add_option("--key", options->keys, std::string("Signing key (repeatable): ") + signer_help)
+      ->required();
+  add_charter_source(command, *options);
+  command.add_flag("--without-leaves", options->without_leaves,
+                   "Sign a licence batch without checking its licences and denials, because "
+                   "someone else has reviewed them");
+  session.add_yes_option(command);
+  command.footer("Example: daymark order sign s.order --key owner.key --charter c.charter");
+  command.final_callback(
+      [options, &session] { session.run([&] { return sign(*options, session); }); });
+}
+
+void define_order_submit(CLI::App& command, Session& session) {
   auto path = std::make_shared<std::string>();
   auto access = std::make_shared<AuthorityAccess>();
-  CLI::App* submit_command = family->add_subcommand(
-      "submit", "Submit a signed order to the authority, which publishes it in the log");
-  submit_command->add_option("file", *path, "Order file")->required();
+  command.add_option("file", *path, "Order file")->required();
   auto ends_fence = std::make_shared<bool>();
-  add_end_fence_option(*submit_command, *ends_fence);
-  add_authority_options(*submit_command, *access);
-  submit_command->footer("Example: daymark order submit s.order --authority URL");
-  session.on_run(*submit_command, [path, access, ends_fence, &session] {
+  add_end_fence_option(command, *ends_fence);
+  add_authority_options(command, *access);
+  command.footer("Example: daymark order submit s.order --authority URL");
+  session.on_run(command, [path, access, ends_fence, &session] {
     return submit(*path, *access, *ends_fence, session);
   });
+}
 
-  auto shown = std::make_shared<SignOptions>();
-  CLI::App* show_command =
-      family->add_subcommand("show", "Explain what an order does and who has signed it");
-  show_command->add_option("file", shown->file, "Order file, or the hash of a submitted order")
+void define_order_show(CLI::App& command, Session& session) {
+  auto options = std::make_shared<SignOptions>();
+  command.add_option("file", options->file, "Order file, or the hash of a submitted order")
       ->required();
-  add_charter_source(*show_command, *shown);
-  show_command->footer("Example: daymark order show s.order --charter fleet.charter");
-  show_command->final_callback(
-      [shown, &session] { session.run([&] { return show_order(*shown, session); }); });
+  add_charter_source(command, *options);
+  command.footer("Example: daymark order show s.order --charter fleet.charter");
+  command.final_callback(
+      [options, &session] { session.run([&] { return show_order(*options, session); }); });
 }
 
 }  // namespace daymark::cli

@@ -1,5 +1,6 @@
 #include "order/propose.h"
 
+#include "common/commands.h"
 #include "common/geofence_guard.h"
 #include "common/order_summary.h"
 #include "order/order_files.h"
@@ -44,24 +45,22 @@ Outcome<Exit> propose_order(const order::OrderFile& file, PartyConnection& party
   return Exit::success;
 }
 
-void add_order_propose(CLI::App& family, Session& session) {
+void define_order_propose(CLI::App& command, Session& session) {
   auto options = std::make_shared<ProposeOptions>();
-  CLI::App* command = family.add_subcommand(
-      "propose", "Post an order for the other parties to sign with `daymark inbox`");
-  command->add_option("file", options->file, "Order file")->required();
+  command.add_option("file", options->file, "Order file")->required();
   command
-      ->add_option("--key", options->keys,
-                   std::string("Sign with this key first (repeatable; default: the keys in the "
-                               "local installation): ") +
-                       signer_help)
+      .add_option("--key", options->keys,
+                  std::string("Sign with this key first (repeatable; default: the keys in the "
+                              "local installation): ") +
+                      signer_help)
       ->allow_extra_args(false);
-  add_end_fence_option(*command, options->ends_fence);
-  session.add_yes_option(*command);
-  add_authority_options(*command, options->authority);
-  command->footer(
+  add_end_fence_option(command, options->ends_fence);
+  session.add_yes_option(command);
+  add_authority_options(command, options->authority);
+  command.footer(
       "If the signatures already meet the quorum, the order is submitted.\n"
       "Example: daymark order propose s.order --key regulator.key --authority URL --tls-pin PIN");
-  session.on_run(*command, [options, &session] { return propose_file(*options, session); });
+  session.on_run(command, [options, &session] { return propose_file(*options, session); });
 }
 
 }  // namespace daymark::cli

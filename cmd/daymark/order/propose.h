@@ -11,6 +11,4 @@ namespace daymark::cli {
                                           client::OrderSource source, bool ends_fence,
                                           const Session& session);
 
-void add_order_propose(CLI::App& family, Session& session);
-
 }  // namespace daymark::cli

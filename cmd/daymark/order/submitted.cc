@@ -1,6 +1,7 @@
 #include "order/submitted.h"
 
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/order_summary.h"
 #include "common/signers.h"
@@ -121,26 +122,24 @@ Outcome<Exit> show_timeline(const std::string& order, const AuthorityAccess& acc
   return Exit::success;
 }
 
-void add_order_appeal(CLI::App& family, Session& session) {
+void define_order_appeal(CLI::App& command, Session& session) {
   auto options = std::make_shared<AppealOptions>();
-  CLI::App* command = family.add_subcommand(
-      "appeal", "Appeal against a suspension with a public statement from the owner");
-  command->add_option("order", options->order, "Hash of the suspension order, or its first digits")
+  command.add_option("order", options->order, "Hash of the suspension order, or its first digits")
       ->required();
-  add_authority_options(*command, options->authority);
-  command->add_option(
+  add_authority_options(command, options->authority);
+  command.add_option(
       "--key", options->key,
       std::string("The owner's signing key (default: that of `daymark login`): ") + signer_help);
-  command->add_option("--text", options->text, "Text of the appeal, which is public")->required();
-  command->add_option("--charter", options->charter,
-                      "Charter file (default: fetch the charter from the authority)");
-  command->add_option("--out", options->out,
-                      "Write the appeal to this file instead of submitting it. You can submit the "
-                      "file in the console");
-  command->footer(
+  command.add_option("--text", options->text, "Text of the appeal, which is public")->required();
+  command.add_option("--charter", options->charter,
+                     "Charter file (default: fetch the charter from the authority)");
+  command.add_option("--out", options->out,
+                     "Write the appeal to this file instead of submitting it. You can submit the "
+                     "file in the console");
+  command.footer(
       "Example: daymark order appeal 4f… --authority URL --key owner.key --text 'the finding names "
       "another GPU'");
-  session.on_run(*command, [options, &session] { return appeal(*options, session); });
+  session.on_run(command, [options, &session] { return appeal(*options, session); });
 }
 
 }  // namespace daymark::cli

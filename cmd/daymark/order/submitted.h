@@ -10,6 +10,4 @@ namespace daymark::cli {
 [[nodiscard]] Outcome<Exit> show_timeline(const std::string& order, const AuthorityAccess& access,
                                           const Session& session);
 
-void add_order_appeal(CLI::App& family, Session& session);
-
 }  // namespace daymark::cli

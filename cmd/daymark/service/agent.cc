@@ -186,49 +186,43 @@ CLI::Option* add_meter_options(CLI::App& command, AgentRunOptions& options) {
 
 }  // namespace
 
-void add_agent(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("agent", "Relay messages between one GPU's governor and the fleet");
-  family->require_subcommand(1);
+void define_service_agent(CLI::App& command, Session& session) {
   auto options = std::make_shared<AgentRunOptions>();
-  CLI::App* command = family->add_subcommand("run",
-                                             "Run the agent, which measures round trips, renews "
-                                             "licences, applies orders and sends attestations");
-  command->add_option("--governor", options->socket, "Path of the governor's socket")->required();
-  add_authority_options(*command, options->authority, "URL of the authority")->required();
-  add_other_authority(*command, options->standby, "standby",
+  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_authority_options(command, options->authority, "URL of the authority")->required();
+  add_other_authority(command, options->standby, "standby",
                       "URL of a second authority of the same fleet, which is also queried");
-  command->add_option(
-      "--beacon", options->beacons,
+  command.add_option(
+      "--beacon-address", options->beacons,
       "Beacon addresses as HOST:PORT, in the charter's order (default: query the authority)");
-  CLI::Option* model = command->add_option(
-      "--model", options->label.model,
+  CLI::Option* model = command.add_option(
+      "--gpu-model", options->label.model,
       "Model of the GPU. If given, the agent requests enrolment until the parties have signed");
   CLI::Option* serial = command
-                            ->add_option("--serial", options->label.serial,
-                                         "Serial number of the GPU, for the enrolment request")
+                            .add_option("--serial", options->label.serial,
+                                        "Serial number of the GPU, for the enrolment request")
                             ->needs(model);
-  command->add_option("--state", options->state_file,
-                      "Write the agent's current state to this file");
-  command->add_option("--metrics", options->metrics_file,
-                      "Write metrics to this file (*.prom) for the Prometheus textfile collector");
-  command->add_option(
+  command.add_option("--state", options->state_file,
+                     "Write the agent's current state to this file");
+  command.add_option("--metrics-file", options->metrics_file,
+                     "Write metrics to this file (*.prom) for the Prometheus textfile collector");
+  command.add_option(
       "--outbox", options->outbox,
       "Directory for receipts that the authority has not accepted yet, and for beacon addresses");
-  command->add_option("--ranging", options->ranging, "Interval between round-trip measurements")
+  command.add_option("--ranging", options->ranging, "Interval between round-trip measurements")
       ->capture_default_str();
-  command->add_option("--renewal", options->renewal, "Interval between licence renewals")
+  command.add_option("--renewal", options->renewal, "Interval between licence renewals")
       ->capture_default_str();
-  command->add_flag("--busy-ranging", options->agent.patience.busy,
-                    "Make the governor busy-poll for challenges. This uses a full core for up to "
-                    "two seconds per beacon and tightens distance bounds by kilometres");
+  command.add_flag("--busy-ranging", options->agent.patience.busy,
+                   "Make the governor busy-poll for challenges. This uses a full core for up to "
+                   "two seconds per beacon and tightens distance bounds by kilometres");
   command
-      ->add_option("--poll-ms", options->poll_ms,
-                   "Interval between the agent's cycles, in milliseconds of real time")
+      .add_option("--poll-ms", options->poll_ms,
+                  "Interval between the agent's cycles, in milliseconds of real time")
       ->capture_default_str();
-  add_meter_options(*command, *options)->needs(serial);
-  command->footer("Example: daymark service agent --governor g.sock --authority URL");
-  session.on_run(*command, [options, &session] { return run_agent(*options, session); });
+  add_meter_options(command, *options)->needs(serial);
+  command.footer("Example: daymark service agent --governor g.sock --authority URL");
+  session.on_run(command, [options, &session] { return run_agent(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -146,74 +146,12 @@ std::function<double(const std::string&)> catalogue_peaks() {
   };
 }
 
-void add_serve(CLI::App& family, Session& session) {
-  auto options = std::make_shared<authority::ServerOptions>();
-  auto leader = std::make_shared<AuthorityAccess>();
-  auto every = std::make_shared<Intervals>();
-  auto size = std::make_shared<FleetSizeOptions>();
-  CLI::App* command = family.add_subcommand(
-      "serve", "Run the authority, which accepts, publishes and distributes orders");
-  add_store_options(*command, options->folder, options->store);
-  command->add_option("--advertise", options->advertise,
-                      "URL at which the other replicas reach this one");
-  command->add_option("--charter", options->charter_file, "Charter file")->required();
-  command->add_option("--log-key", options->log_key_file, "The log's key (mode 0600)")->required();
-  command->add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
-      ->capture_default_str();
-  command->add_option("--address", options->address, "Address to listen on")->capture_default_str();
-  add_server_limits(*command, *options, *size);
-  add_tls_identity(*command, options->tls);
-  add_peer_options(*command, *options, *every);
-  CLI::Option* issue =
-      command->add_option("--issue", options->issue_file,
-                          "JSON file of licence terms. The authority drafts licences with them "
-                          "when GPUs need one, and signers then add their signatures");
-  command
-      ->add_option("--issue-every", every->issue,
-                   "Minimum interval between licence batches, except for new GPUs and after an "
-                   "outage (default: 1h, or an hour for every 7,000 GPUs)")
-      ->needs(issue);
-  command->add_flag("--allow-public", options->allow_public,
-                    "Allow listening on addresses other than loopback");
-  command->add_flag("--insecure-cleartext", options->insecure_cleartext,
-                    "Allow non-loopback connections without TLS. Anyone on the network path can "
-                    "read the credentials");
-  add_other_authority(*command, *leader, "follow",
-                      "URL of another authority of the same fleet, whose orders this one copies");
-  command->footer(
-      "Example: daymark service authority --data-dir auth --charter fleet.charter --log-key "
-      "log.key");
-  session.on_run(*command, [options, leader, every, size, &session]() -> Outcome<Exit> {
-    DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
-    DAYMARK_CHECK(check_advertised(*options));
-    DAYMARK_CHECK(apply_intervals(*every, *options));
-    DAYMARK_CHECK(apply_fleet_size(*size, *options));
-    const std::unique_ptr<Clock> clock = session.clock();
-    options->clock_file = session.clock_file();
-    options->console_file = console_file();
-    options->peak_of_model = catalogue_peaks();
-    options->follow = leader->url;
-    DAYMARK_TRY(options->follow_access, http_access_of(*leader));
-    DAYMARK_CHECK(authority::run_authority(*options, *clock));
-    return Exit::success;
-  });
-}
-
 Outcome<Exit> print_pin(const std::string& file, const Session& session) {
   DAYMARK_TRY(const std::string pem, read_text(file, 1UL << 20));
   const Outcome<Digest> pin = net::certificate_pin(pem);
   if (!pin) return refuse(pin.error().error.code, file);
   session.print({{"pin", to_hex(*pin)}}, to_hex(*pin));
   return Exit::success;
-}
-
-void add_pin(CLI::App& family, Session& session) {
-  auto file = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand(
-      "pin", "Print the pin (public key hash) of a server certificate, for --tls-pin");
-  command->add_option("certificate", *file, "Certificate file (PEM)")->required();
-  command->footer("Example: daymark fleet pin tls.pem");
-  session.on_run(*command, [file, &session] { return print_pin(*file, session); });
 }
 
 Outcome<Exit> move_store(const std::string& from, const std::string& to, const Session& session) {
@@ -231,37 +169,80 @@ Outcome<Exit> move_store(const std::string& from, const std::string& to, const S
   return Exit::success;
 }
 
-void add_move(CLI::App& family, Session& session) {
-  auto from = std::make_shared<std::string>();
-  auto to = std::make_shared<std::string>();
-  CLI::App* command = family.add_subcommand(
-      "move",
-      "Move a fleet's data between a directory and PostgreSQL while the authority is running");
-  command->add_option("--from", *from, "Directory or postgres:// URL that contains the fleet")
-      ->required();
-  command
-      ->add_option("--to", *to,
-                   "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
-                   "was moved out of")
-      ->required();
-  command->footer(
-      "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
-      "Example: daymark fleet move --from-store auth --to-store postgres://daymark@db1,db2/fleet");
-  session.on_run(*command, [from, to, &session] { return move_store(*from, *to, session); });
-}
-
 }  // namespace
 
-void add_authority(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("authority", "Run and manage the authority, the fleet's server");
-  family->require_subcommand(1);
-  add_serve(*family, session);
-  add_grants(*family, session);
-  add_pin(*family, session);
-  add_backup(*family, session);
-  add_restore(*family, session);
-  add_move(*family, session);
+void define_service_authority(CLI::App& command, Session& session) {
+  auto options = std::make_shared<authority::ServerOptions>();
+  auto leader = std::make_shared<AuthorityAccess>();
+  auto every = std::make_shared<Intervals>();
+  auto size = std::make_shared<FleetSizeOptions>();
+  add_store_options(command, options->folder, options->store);
+  command.add_option("--advertise", options->advertise,
+                     "URL at which the other replicas reach this one");
+  command.add_option("--charter", options->charter_file, "Charter file")->required();
+  command.add_option("--log-key", options->log_key_file, "The log's key (mode 0600)")->required();
+  command.add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
+      ->capture_default_str();
+  command.add_option("--address", options->address, "Address to listen on")->capture_default_str();
+  add_server_limits(command, *options, *size);
+  add_tls_identity(command, options->tls);
+  add_peer_options(command, *options, *every);
+  CLI::Option* issue =
+      command.add_option("--issue", options->issue_file,
+                         "JSON file of licence terms. The authority drafts licences with them "
+                         "when GPUs need one, and signers then add their signatures");
+  command
+      .add_option("--issue-every", every->issue,
+                  "Minimum interval between licence batches, except for new GPUs and after an "
+                  "outage (default: 1h, or an hour for every 7,000 GPUs)")
+      ->needs(issue);
+  command.add_flag("--allow-public", options->allow_public,
+                   "Allow listening on addresses other than loopback");
+  command.add_flag("--insecure-cleartext", options->insecure_cleartext,
+                   "Allow non-loopback connections without TLS. Anyone on the network path can "
+                   "read the credentials");
+  add_other_authority(command, *leader, "follow",
+                      "URL of another authority of the same fleet, whose orders this one copies");
+  command.footer(
+      "Example: daymark service authority --data-dir auth --charter fleet.charter --log-key "
+      "log.key");
+  session.on_run(command, [options, leader, every, size, &session]() -> Outcome<Exit> {
+    DAYMARK_TRY(options->store, store_to_use(options->folder, options->store));
+    DAYMARK_CHECK(check_advertised(*options));
+    DAYMARK_CHECK(apply_intervals(*every, *options));
+    DAYMARK_CHECK(apply_fleet_size(*size, *options));
+    const std::unique_ptr<Clock> clock = session.clock();
+    options->clock_file = session.clock_file();
+    options->console_file = console_file();
+    options->peak_of_model = catalogue_peaks();
+    options->follow = leader->url;
+    DAYMARK_TRY(options->follow_access, http_access_of(*leader));
+    DAYMARK_CHECK(authority::run_authority(*options, *clock));
+    return Exit::success;
+  });
+}
+
+void define_fleet_pin(CLI::App& command, Session& session) {
+  auto file = std::make_shared<std::string>();
+  command.add_option("certificate", *file, "Certificate file (PEM)")->required();
+  command.footer("Example: daymark fleet pin tls.pem");
+  session.on_run(command, [file, &session] { return print_pin(*file, session); });
+}
+
+void define_fleet_move(CLI::App& command, Session& session) {
+  auto from = std::make_shared<std::string>();
+  auto to = std::make_shared<std::string>();
+  command.add_option("--from-store", *from, "Directory or postgres:// URL that contains the fleet")
+      ->required();
+  command
+      .add_option("--to-store", *to,
+                  "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
+                  "was moved out of")
+      ->required();
+  command.footer(
+      "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
+      "Example: daymark fleet move --from-store auth --to-store postgres://daymark@db1,db2/fleet");
+  session.on_run(command, [from, to, &session] { return move_store(*from, *to, session); });
 }
 
 }  // namespace daymark::cli

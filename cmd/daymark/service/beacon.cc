@@ -82,63 +82,56 @@ Outcome<Exit> relay(const std::string& file) {
 
 }  // namespace
 
-void add_beacon(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "beacon", "Run beacons, which bound a GPU's location by measuring round-trip times");
-  family->require_subcommand(1);
+void define_service_beacon(CLI::App& command, Session& session) {
   auto options = std::make_shared<ServeOptions>();
-  CLI::App* command =
-      family->add_subcommand("serve", "Measure round-trip times to GPUs and sign the results");
-  command->add_option("--key", options->key_file, "The beacon's key file (mode 0600)")->required();
-  command->add_option("--location,--place", options->place, "LAT,LON, as in the charter")
-      ->required();
-  command->add_option("--listen", options->beacon.address, "Address to listen on, as HOST:PORT")
+  command.add_option("--key", options->key_file, "The beacon's key file (mode 0600)")->required();
+  command.add_option("--location", options->place, "LAT,LON, as in the charter")->required();
+  command.add_option("--listen", options->beacon.address, "Address to listen on, as HOST:PORT")
       ->capture_default_str();
-  command->add_flag("--allow-public", options->beacon.allow_public,
-                    "Allow listening on addresses other than loopback");
+  command.add_flag("--allow-public", options->beacon.allow_public,
+                   "Allow listening on addresses other than loopback");
   command
-      ->add_option("--batch-ms", options->batch_ms,
-                   "Sign the sessions that end within this many milliseconds as one batch. Use 0 "
-                   "to sign each session immediately")
+      .add_option("--batch-ms", options->batch_ms,
+                  "Sign the sessions that end within this many milliseconds as one batch. Use 0 "
+                  "to sign each session immediately")
       ->check(CLI::Range(std::int64_t{0}, beacon::batch_interval_max.value))
       ->capture_default_str();
   command
-      ->add_option("--sessions", options->beacon.settings.limits.sessions,
-                   "Maximum number of concurrent sessions (1.5 KiB each). The beacon can serve "
-                   "about a tenth of this number per second")
+      .add_option("--sessions", options->beacon.settings.limits.sessions,
+                  "Maximum number of concurrent sessions (1.5 KiB each). The beacon can serve "
+                  "about a tenth of this number per second")
       ->check(CLI::Range(std::size_t{1}, beacon::beacon_sessions_max))
       ->capture_default_str();
   command
-      ->add_option("--busy-ms", options->busy_ms,
-                   "Busy-poll for this many milliseconds after each packet. This uses a full core "
-                   "and shortens round trips by about half a microsecond")
+      .add_option("--busy-ms", options->busy_ms,
+                  "Busy-poll for this many milliseconds after each packet. This uses a full core "
+                  "and shortens round trips by about half a microsecond")
       ->check(CLI::Range(std::int64_t{0}, beacon::beacon_busy_max.value))
       ->capture_default_str();
-  command->add_option("--simulate-lie-rtt-ms", options->lie_rtt_ms,
-                      "Report this false round-trip time, in milliseconds (simulation only)");
-  command->add_option("--simulate-lie-time", options->lie_time,
-                      "Sign a false time that is ahead by this duration (simulation only)");
+  command.add_option("--simulate-lie-rtt-ms", options->lie_rtt_ms,
+                     "Report this false round-trip time, in milliseconds (simulation only)");
+  command.add_option("--simulate-lie-time", options->lie_time,
+                     "Sign a false time that is ahead by this duration (simulation only)");
   command
-      ->add_option("--exchanges", options->beacon.settings.exchanges,
-                   "Number of round trips per session. The shortest one is used")
+      .add_option("--exchanges", options->beacon.settings.exchanges,
+                  "Number of round trips per session. The shortest one is used")
       ->check(CLI::Range(1, 16))
       ->capture_default_str();
-  command->add_option("--metrics", options->beacon.metrics_file,
-                      "Write metrics to this file (*.prom) for the Prometheus textfile collector");
-  add_mesh_options(*command, options->mesh);
-  command->footer("Example: daymark service beacon --key b1.key --location 1.35,103.82");
-  session.on_run(*command, [options, &session] { return serve(*options, session); });
+  command.add_option("--metrics-file", options->beacon.metrics_file,
+                     "Write metrics to this file (*.prom) for the Prometheus textfile collector");
+  add_mesh_options(command, options->mesh);
+  command.footer("Example: daymark service beacon --key b1.key --location 1.35,103.82");
+  session.on_run(command, [options, &session] { return serve(*options, session); });
+}
 
+void define_simulate_distance(CLI::App& command, Session& session) {
   auto pairs = std::make_shared<std::string>();
-  CLI::App* delays =
-      family->add_subcommand("relay", "Relay loopback packets with a delay, to simulate distance");
-  delays
-      ->add_option(
-          "pairs", *pairs,
-          "JSON file with a list of objects that have the fields listen, target and rtt_ms")
+  command
+      .add_option("pairs", *pairs,
+                  "JSON file with a list of objects that have the fields listen, target and rtt_ms")
       ->required();
-  delays->footer("Example: daymark simulate distance pairs.json");
-  session.on_run(*delays, [pairs] { return relay(*pairs); });
+  command.footer("Example: daymark simulate distance pairs.json");
+  session.on_run(command, [pairs] { return relay(*pairs); });
 }
 
 }  // namespace daymark::cli

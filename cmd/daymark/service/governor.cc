@@ -110,62 +110,52 @@ Outcome<Exit> reseal(const ResealOptions& options, const Session& session) {
   return Exit::success;
 }
 
-void add_reseal(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ResealOptions>();
-  CLI::App* command =
-      family.add_subcommand("reseal",
-                            "Keep the TPM-sealed key usable across an update of dbx, shim or the "
-                            "Secure Boot keys (run this before the update)");
-  command->add_option("--governor", options->governor, "Socket of a governor that uses a TPM")
-      ->required();
-  command->add_option("--spare", options->spare,
-                      "Write a recovery file that can unseal the key after an unplanned update");
-  command->footer("Example: daymark gpu reseal --governor g.sock && fwupdmgr update");
-  session.on_run(*command, [options, &session] { return reseal(*options, session); });
-}
-
 }  // namespace
 
-void add_governor(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "governor", "Run the governor, which enforces licences and orders for one GPU");
-  family->require_subcommand(1);
+void define_gpu_reseal(CLI::App& command, Session& session) {
+  auto options = std::make_shared<ResealOptions>();
+  command.add_option("--governor", options->governor, "Socket of a governor that uses a TPM")
+      ->required();
+  command.add_option("--recovery-file", options->spare,
+                     "Write a recovery file that can unseal the key after an unplanned update");
+  command.footer("Example: daymark gpu reseal --governor g.sock && fwupdmgr update");
+  session.on_run(command, [options, &session] { return reseal(*options, session); });
+}
+
+void define_service_governor(CLI::App& command, Session& session) {
   auto options = std::make_shared<GovernorRunOptions>();
-  CLI::App* command =
-      family->add_subcommand("run", "Run a governor as a process on the host (level L1)");
   command
-      ->add_option("--dir", options->governor.folder, "Directory for the governor's key and state")
+      .add_option("--data-dir", options->governor.folder,
+                  "Directory for the governor's key and state")
       ->required();
-  command->add_option("--socket", options->governor.socket, "Path of the socket to listen on")
+  command.add_option("--socket", options->governor.socket, "Path of the socket to listen on")
       ->required();
-  command->add_option("--maker", options->maker_file, "The maker's public key file")->required();
-  CLI::Option* peak =
-      command
-          ->add_option("--peak-tera-ops", options->peak_tera_ops,
-                       "Peak performance of the GPU, in 10^12 operations per second")
-          ->capture_default_str();
+  command.add_option("--maker", options->maker_file, "The maker's public key file")->required();
+  CLI::Option* peak = command
+                          .add_option("--peak-tera-ops", options->peak_tera_ops,
+                                      "Peak performance of the GPU, in 10^12 operations per second")
+                          ->capture_default_str();
   command
-      ->add_option("--chip", options->chip,
-                   "Take the peak performance from this catalogue model. An unknown model gets the "
-                   "highest peak in the catalogue")
+      .add_option("--gpu-model", options->chip,
+                  "Take the peak performance from this catalogue model. An unknown model gets the "
+                  "highest peak in the catalogue")
       ->excludes(peak);
   CLI::Option* firmware =
-      command->add_option("--firmware", options->firmware,
-                          "Run this firmware image in QEMU, with its flash storage in --dir");
+      command.add_option("--firmware", options->firmware,
+                         "Run this firmware image in QEMU, with its flash storage in --data-dir");
   command
-      ->add_option("--tpm", options->governor.tcti,
-                   "TPM 2.0 to use for the counter and attestations (swtpm:… or "
-                   "device:/dev/tpmrm0). The TPM has no Ed25519, so the governor's key is only "
-                   "sealed to it: root can read the key from memory while the governor runs")
+      .add_option("--tpm", options->governor.tcti,
+                  "TPM 2.0 to use for the counter and attestations (swtpm:… or "
+                  "device:/dev/tpmrm0). The TPM has no Ed25519, so the governor's key is only "
+                  "sealed to it: root can read the key from memory while the governor runs")
       ->excludes(firmware);
   command
-      ->add_option("--tpm-counter", options->governor.counter_index,
-                   "TPM NV index of the counter, which is created at the first start")
+      .add_option("--tpm-counter", options->governor.counter_index,
+                  "TPM NV index of the counter, which is created at the first start")
       ->capture_default_str();
-  command->footer(
+  command.footer(
       "Example: daymark service governor --data-dir g --socket g.sock --maker maker.pub");
-  session.on_run(*command, [options, &session] { return run_governor(*options, session); });
-  add_reseal(*family, session);
+  session.on_run(command, [options, &session] { return run_governor(*options, session); });
 }
 
 }  // namespace daymark::cli

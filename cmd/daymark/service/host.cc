@@ -104,51 +104,45 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
 
 }  // namespace
 
-void add_host(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("host", "Inspect, govern and meter this machine's GPUs");
-  family->require_subcommand(1);
+void define_service_host(CLI::App& command, Session& session) {
   auto options = std::make_shared<HostRunOptions>();
-  CLI::App* command = family->add_subcommand(
-      "run", "Govern and meter all GPUs on this machine in one service, as `daymark up` does");
-  command->add_option("--dir", options->directory, home_help);
-  command->add_option("--from-exporter", options->exporter,
-                      "Read telemetry from the DCGM exporter at this URL "
-                      "(http://HOST:PORT/metrics) instead of the driver");
-  command->add_option("--every", options->period, "Interval between telemetry samples")
+  command.add_option("--dir", options->directory, home_help);
+  command.add_option("--from-exporter", options->exporter,
+                     "Read telemetry from the DCGM exporter at this URL "
+                     "(http://HOST:PORT/metrics) instead of the driver");
+  command.add_option("--every", options->period, "Interval between telemetry samples")
       ->capture_default_str();
   command
-      ->add_option("--poll", options->poll,
-                   "Longest interval between checks of the GPUs and of the authority while nothing "
-                   "changes. Orders and licences arrive at once")
+      .add_option("--poll", options->poll,
+                  "Longest interval between checks of the GPUs and of the authority while nothing "
+                  "changes. Orders and licences arrive at once")
       ->capture_default_str();
-  command->add_option("--metrics,--figures", options->metrics,
-                      "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");
+  command.add_option("--metrics", options->metrics,
+                     "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");
   command
-      ->add_option("--job-labels", options->job_labels,
-                   "Whether the GPU metrics name each job, account, pod and namespace")
+      .add_option("--job-labels", options->job_labels,
+                  "Whether the GPU metrics name each job, account, pod and namespace")
       ->check(CLI::IsMember({"on", "off"}))
       ->capture_default_str();
-  add_peak_option(*command, options->peak);
-  command->add_flag("--allow-public", options->allow_public,
-                    "Allow other machines to read the metrics");
+  add_peak_option(command, options->peak);
+  command.add_flag("--allow-public", options->allow_public,
+                   "Allow other machines to read the metrics");
   command
-      ->add_option("--jobs", options->notes,
-                   "Directory in which the scheduler's prolog records running jobs")
+      .add_option("--jobs", options->notes,
+                  "Directory in which the scheduler's prolog records running jobs")
       ->envname("DAYMARK_JOBS")
       ->capture_default_str();
   command
-      ->add_option("--stocktake", options->stocktake.folder,
-                   "Directory to watch for stocktake (inventory audit) challenges. Each is "
-                   "answered once, in the same directory")
+      .add_option("--challenge-dir", options->stocktake.folder,
+                  "Directory to watch for stocktake (inventory audit) challenges. Each is "
+                  "answered once, in the same directory")
       ->envname("DAYMARK_STOCKTAKE");
   command
-      ->add_option("--site,--hall", options->stocktake.hall,
-                   "Name of the site where this machine is installed, for stocktakes")
+      .add_option("--site", options->stocktake.hall,
+                  "Name of the site where this machine is installed, for stocktakes")
       ->envname("DAYMARK_HALL");
-  command->footer("Example: daymark service host --metrics 127.0.0.1:9400");
-  session.on_run(*command, [options, &session] { return run_host(*options, session); });
-  add_host_show(*family, session);
-  add_host_release_driver(*family, session);
+  command.footer("Example: daymark service host --metrics 127.0.0.1:9400");
+  session.on_run(command, [options, &session] { return run_host(*options, session); });
 }
 
 }  // namespace daymark::cli

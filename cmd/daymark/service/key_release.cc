@@ -1,5 +1,6 @@
 // daymark gate seal serve: answers requests of hosts over HTTP, as `gate seal release` answers
 // files.
+#include "common/commands.h"
 #include "gate/seal/shared.h"
 #include <fmt/format.h>
 
@@ -63,36 +64,34 @@ Outcome<Exit> serve_releases(ServeReleaseOptions options, const Session& session
 
 }  // namespace
 
-void add_seal_serve(CLI::App& family, Session& session) {
+void define_service_key_release(CLI::App& command, Session& session) {
   auto options = std::make_shared<ServeReleaseOptions>();
   net::HttpServerOptions& http = options->http;
-  CLI::App* command = family.add_subcommand(
-      "serve",
-      "Answer key requests over HTTP, with the same checks as `daymark gate seal release`");
-  command->add_option("--key", options->key, "Key file written by `daymark gate seal`")->required();
-  command->add_option("--policy", options->policy,
-                      "Policy file to use instead of the one that the data was sealed with");
-  command->add_option("--port", http.port, "Port")->required();
-  command->add_option("--address", http.address, "Address")->capture_default_str();
+  command.add_option("--data-key", options->key, "Key file written by `daymark gate seal`")
+      ->required();
+  command.add_option("--policy", options->policy,
+                     "Policy file to use instead of the one that the data was sealed with");
+  command.add_option("--port", http.port, "Port")->required();
+  command.add_option("--address", http.address, "Address")->capture_default_str();
   CLI::Option* certificate =
-      command->add_option("--tls-cert", http.tls.certificate_file,
-                          "TLS certificate chain (PEM); hosts then connect with https");
+      command.add_option("--tls-cert", http.tls.certificate_file,
+                         "TLS certificate chain (PEM); hosts then connect with https");
   CLI::Option* key =
-      command->add_option("--tls-key", http.tls.key_file, "TLS private key (PEM, mode 0600)");
+      command.add_option("--tls-key", http.tls.key_file, "TLS private key (PEM, mode 0600)");
   certificate->needs(key);
   key->needs(certificate);
-  command->add_flag("--allow-public", http.allow_public,
-                    "Allow listening on addresses other than loopback");
-  command->add_flag("--insecure-cleartext", options->insecure_cleartext,
-                    "Allow a non-loopback address without TLS; anyone on the network path can then "
-                    "read credentials");
-  command->footer(
+  command.add_flag("--allow-public", http.allow_public,
+                   "Allow listening on addresses other than loopback");
+  command.add_flag("--insecure-cleartext", options->insecure_cleartext,
+                   "Allow a non-loopback address without TLS; anyone on the network path can then "
+                   "read credentials");
+  command.footer(
       "Example: daymark service key-release --data-key data.key --port 7443 --address 192.0.2.1 "
       "--allow-public\n"
       "  --tls-cert tls.pem --tls-key tls.key\n"
       "Then, on the host: daymark gate unseal data.sealed --owner https://192.0.2.1:7443 "
       "--owner-credential hosts.credential --out data");
-  session.on_run(*command, [options, &session] { return serve_releases(*options, session); });
+  session.on_run(command, [options, &session] { return serve_releases(*options, session); });
 }
 
 }  // namespace daymark::cli

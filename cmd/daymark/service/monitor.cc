@@ -1,5 +1,6 @@
 // daymark log monitor: follows a log and raises alerts.
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/stop_flag.h"
 #include "service/monitor_context.h"
@@ -130,49 +131,48 @@ Outcome<Exit> run_monitor(MonitorCommand command, const Session& session) {
 
 }  // namespace
 
-void add_log_monitor(CLI::App& family, Session& session) {
+void define_service_monitor(CLI::App& command, Session& session) {
   auto options = std::make_shared<MonitorCommand>();
-  CLI::App* command = family.add_subcommand("monitor", "Follow a log and raise alerts");
-  CLI::Option* charter = command->add_option("--charter", options->charter,
-                                             "File of the fleet's first charter (default: that of "
-                                             "the installation or of `daymark login`)");
-  CLI::Option* policy = command->add_option(
-      "--policy", options->policy,
+  CLI::Option* charter = command.add_option("--charter", options->charter,
+                                            "File of the fleet's first charter (default: that of "
+                                            "the installation or of `daymark login`)");
+  CLI::Option* policy = command.add_option(
+      "--log-policy", options->policy,
       "tlog-policy file, instead of --charter. Only the log's heads and entries are then verified");
   charter->excludes(policy);
-  command->add_option("--dir", options->watcher.directory, "Directory for the monitor's state")
+  command.add_option("--data-dir", options->watcher.directory, "Directory for the monitor's state")
       ->required();
   command
-      ->add_option("--log-url", options->watcher.log_urls,
-                   "URL of the log or of a mirror (default: the saved authority). If the charter "
-                   "lists several logs, repeat this option in the same order")
+      .add_option("--log-url", options->watcher.log_urls,
+                  "URL of the log or of a mirror (default: the saved authority). If the charter "
+                  "lists several logs, repeat this option in the same order")
       ->expected(1)
       ->take_all();
   command
-      ->add_option("--tls-ca", options->watcher.trust.ca_file,
-                   "File of CA certificates to trust for --log-url")
+      .add_option("--tls-ca", options->watcher.trust.ca_file,
+                  "File of CA certificates to trust for --log-url")
       ->envname("DAYMARK_TLS_CA");
-  command->add_option("--tls-pin", options->watcher.trust.pin, "TLS pin of the server at --log-url")
+  command.add_option("--tls-pin", options->watcher.trust.pin, "TLS pin of the server at --log-url")
       ->envname("DAYMARK_TLS_PIN");
   options->authority.command = command;
-  command->add_option("--chip", options->chips,
-                      std::string("A GPU to follow (repeatable): its ") + chip_help);
-  command->add_option("--key", options->key,
-                      "Your key file, used to decrypt orders that are sealed to you");
-  command->add_option("--also-head", options->watcher.heads,
-                      "File with a signed log head from another source, to compare with the log");
-  command->add_option("--attestation", options->watcher.attestations,
-                      "Attestation file from a GPU, to compare with the log");
-  command->add_option(
+  command.add_option("--gpu", options->chips,
+                     std::string("A GPU to follow (repeatable): its ") + chip_help);
+  command.add_option("--key", options->key,
+                     "Your key file, used to decrypt orders that are sealed to you");
+  command.add_option("--also-head", options->watcher.heads,
+                     "File with a signed log head from another source, to compare with the log");
+  command.add_option("--attestation", options->watcher.attestations,
+                     "Attestation file from a GPU, to compare with the log");
+  command.add_option(
       "--leaf", options->watcher.leaves,
       "Latest leaf file (licence or denial) that a GPU received, to compare with the log");
-  command->add_flag("--once", options->once,
-                    "Check once, and exit with status 1 if there is an alert");
-  command->add_option("--every", options->every, "Interval between checks")->capture_default_str();
-  command->footer(
+  command.add_flag("--once", options->once,
+                   "Check once, and exit with status 1 if there is an alert");
+  command.add_option("--every", options->every, "Interval between checks")->capture_default_str();
+  command.footer(
       "Example: daymark service monitor --charter fleet.charter --data-dir watch --key owner.key "
       "--log-url http://127.0.0.1:7100 --gpu 5c1f… --once --json");
-  session.on_run(*command, [options, &session] { return run_monitor(*options, session); });
+  session.on_run(command, [options, &session] { return run_monitor(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -86,26 +86,21 @@ Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
 
 }  // namespace
 
-void add_signer(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("signer", "Sign licences automatically on behalf of a party");
-  family->require_subcommand(1);
+void define_service_signer(CLI::App& command, Session& session) {
   auto options = std::make_shared<SignerOptions>();
-  CLI::App* command = family->add_subcommand(
-      "run", "Sign licence batches that comply with a rules file, and nothing else");
-  command->add_option(
+  command.add_option(
       "--key", options->key,
       std::string("The party's signing key (default: that of `daymark login`): ") + signer_help);
-  command->add_option("--rules", options->rules,
-                      "JSON file of signing rules (see docs/reference/settings.md; default: "
-                      "rules.json in the installation directory)");
-  add_authority_options(*command, options->authority);
+  command.add_option("--rules", options->rules,
+                     "JSON file of signing rules (see docs/reference/settings.md; default: "
+                     "rules.json in the installation directory)");
+  add_authority_options(command, options->authority);
   command
-      ->add_option("--poll-ms", options->poll_ms,
-                   "Interval between checks for a new batch, in milliseconds of real time")
+      .add_option("--poll-ms", options->poll_ms,
+                  "Interval between checks for a new batch, in milliseconds of real time")
       ->capture_default_str();
-  command->footer("Example: daymark service signer --key regulator-a.key --rules rules.json");
-  session.on_run(*command, [options, &session] { return run_signer(*options, session); });
+  command.footer("Example: daymark service signer --key regulator-a.key --rules rules.json");
+  session.on_run(command, [options, &session] { return run_signer(*options, session); });
 }
 
 }  // namespace daymark::cli

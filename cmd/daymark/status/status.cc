@@ -183,31 +183,28 @@ Outcome<Exit> show_status(const StatusOptions& options, const Session& session) 
 
 }  // namespace
 
-void add_status(CLI::App& app, Session& session) {
+void define_status(CLI::App& command, Session& session) {
   auto options = std::make_shared<StatusOptions>();
-  CLI::App* status = app.add_subcommand(
-      "status", "List the GPUs, their state, what happens next and any problems");
-  CLI::Option* socket = status->add_option("--governor", options->socket,
+  CLI::Option* socket = command.add_option("--governor", options->socket,
                                            "Show one GPU, given the path of its governor's socket");
-  CLI::Option* url = add_authority_options(*status, options->authority,
+  CLI::Option* url = add_authority_options(command, options->authority,
                                            "Show the whole fleet, given its authority's URL");
   socket->excludes(url);
-  status
-      ->add_option("--chip", options->chip,
-                   "Show one GPU of this machine, given its name, serial number or chip ID")
+  command
+      .add_option("--gpu", options->chip,
+                  "Show one GPU of this machine, given its name, serial number or chip ID")
       ->excludes(socket)
       ->excludes(url);
-  status
-      ->add_flag("--check", options->check,
-                 "Exit with status 1 unless every GPU is observing, licensed or released, and no "
-                 "fault keeps it from being metered")
+  command
+      .add_flag("--check", options->check,
+                "Exit with status 1 unless every GPU is observing, licensed or released, and no "
+                "fault keeps it from being metered")
       ->excludes(url);
-  add_tpm_trust(*status, options->tpm)->needs(socket);
-  status->footer("Example: daymark status");
-  session.on_run(*status, [options, &session] {
+  add_tpm_trust(command, options->tpm)->needs(socket);
+  command.footer("Example: daymark status");
+  session.on_run(command, [options, &session] {
     return localised_outcome(session.language(), show_status(*options, session));
   });
-  add_why(app, session);
 }
 
 }  // namespace daymark::cli

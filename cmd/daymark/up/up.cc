@@ -321,57 +321,53 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
 
 }  // namespace
 
-void add_up(CLI::App& app, Session& session) {
+void define_up(CLI::App& command, Session& session) {
   auto options = std::make_shared<UpOptions>();
-  CLI::App* command =
-      app.add_subcommand("up", "Start Daymark on this machine and monitor its GPUs");
-  CLI::Option* directory = command->add_option("--dir", options->directory, home_help);
-  add_setup_options(*command, options->setup);
+  CLI::Option* directory = command.add_option("--dir", options->directory, home_help);
+  add_setup_options(command, options->setup);
   command
-      ->add_option("--hosts", options->hosts,
-                   "Write a join token for this many hosts to join.token in the installation "
-                   "directory (first start only)")
+      .add_option("--hosts", options->hosts,
+                  "Write a join token for this many hosts to join.token in the installation "
+                  "directory (first start only)")
       ->check(CLI::Range(1U, machines_max))
       ->excludes("--join");
-  command->add_flag("--enforce", options->enforce,
-                    "Issue licences and enforce the limits in terms.json after the notice period");
-  command->add_option("--metrics,--figures", options->host.metrics,
-                      "HOST:PORT on which to serve GPU metrics for Prometheus, or off. Anyone who "
-                      "reaches the address can read them (default: as at the last start, or off)");
+  command.add_flag("--enforce", options->enforce,
+                   "Issue licences and enforce the limits in terms.json after the notice period");
+  command.add_option("--metrics", options->host.metrics,
+                     "HOST:PORT on which to serve GPU metrics for Prometheus, or off. Anyone who "
+                     "reaches the address can read them (default: as at the last start, or off)");
   command
-      ->add_option("--job-labels", options->host.job_labels,
-                   "Whether the GPU metrics name each job, account, pod and namespace (default: as "
-                   "at the last start, or off)")
+      .add_option("--job-labels", options->host.job_labels,
+                  "Whether the GPU metrics name each job, account, pod and namespace (default: as "
+                  "at the last start, or off)")
       ->check(CLI::IsMember({"on", "off"}));
-  command->add_option("--from-exporter", options->host.exporter,
-                      "Read GPU telemetry from a DCGM exporter at http://HOST:PORT/metrics instead "
-                      "of the driver, or off (default: as at the last start, or off)");
-  command->add_option("--every", options->host.period,
-                      "Interval between GPU samples (default: as at the last start, or 1s)");
-  add_peak_option(*command, options->host.peak);
+  command.add_option("--from-exporter", options->host.exporter,
+                     "Read GPU telemetry from a DCGM exporter at http://HOST:PORT/metrics instead "
+                     "of the driver, or off (default: as at the last start, or off)");
+  command.add_option("--every", options->host.period,
+                     "Interval between GPU samples (default: as at the last start, or 1s)");
+  add_peak_option(command, options->host.peak);
   command
-      ->add_flag("--ephemeral", options->ephemeral,
-                 "Use a temporary directory and delete it on exit")
+      .add_flag("--ephemeral", options->ephemeral,
+                "Use a temporary directory and delete it on exit")
       ->excludes(directory);
-  command->add_flag("--detach", options->detach, "Run in the background until `daymark down`");
-  command->add_flag("--no-browser", options->no_browser, "Do not open the web console");
-  command->footer("Example: daymark up");
-  add_handover(*command, session);
-  add_up_address(*command, session);
-  add_up_token(*command, session);
-  command->callback([options, command, &session] {
-    if (!command->get_subcommands().empty()) return;
+  command.add_flag("--detach", options->detach, "Run in the background until `daymark down`");
+  command.add_flag("--no-browser", options->no_browser, "Do not open the web console");
+  command.footer("Example: daymark up");
+  command.callback([options, command, &session] {
+    if (!command.get_subcommands().empty()) return;
     options->setup.language = session.language();
     options->setup.is_service =
         installation::is_service(installation::read_launch_facts(options->detach));
     session.run([&] { return localised_outcome(session.language(), up(*options, session)); });
   });
+}
 
+void define_down(CLI::App& command, Session& session) {
   auto ended = std::make_shared<std::string>();
-  CLI::App* end = app.add_subcommand("down", "Stop the services that `daymark up` started");
-  end->add_option("--dir", *ended, home_help);
-  end->footer("Example: daymark down");
-  session.on_run(*end, [ended, &session] {
+  command.add_option("--dir", *ended, home_help);
+  command.footer("Example: daymark down");
+  session.on_run(command, [ended, &session] {
     return localised_outcome(session.language(), down(*ended, session));
   });
 }

@@ -77,41 +77,6 @@ Outcome<Exit> check(const CatalogOptions& options, const Session& session) {
   return exit_of(deviations == 0);
 }
 
-void add_catalog_verb(CLI::App& family, Session& session, const char* name, const char* what,
-                      Outcome<Exit> (*work)(const CatalogOptions&, const Session&)) {
-  auto options = std::make_shared<CatalogOptions>();
-  options->folder = data_path("catalog");
-  CLI::App* command = family.add_subcommand(name, what);
-  command->add_option("id", options->ids, "Systems or chips by id or name, such as cm384 or H20")
-      ->required();
-  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  command->footer(fmt::format("Example: daymark gpu catalog {} cm384 nvl72", name));
-  on_run_translated(session, *command,
-                    [options, &session, work] { return work(*options, session); });
-}
-
-void add_catalog_list(CLI::App& family, Session& session) {
-  auto options = std::make_shared<CatalogOptions>();
-  options->folder = data_path("catalog");
-  CLI::App* command = family.add_subcommand("list", "List all chips and systems with their ids");
-  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  command->footer("Example: daymark gpu catalog list");
-  on_run_translated(session, *command,
-                    [options, &session] { return list_entries(*options, session); });
-}
-
 }  // namespace
-
-void add_catalog(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "catalog", "Look up chips and systems, with the source and date of each specification");
-  family->require_subcommand(1);
-  add_catalog_list(*family, session);
-  add_catalog_verb(*family, session, "show", "Show all specifications with their source", show);
-  add_catalog_verb(*family, session, "check",
-                   "Recompute a system's totals from its parts; exit 1 if one deviates", check);
-  add_catalog_compare(*family, session);
-  add_catalog_rules(*family, session);
-}
 
 }  // namespace daymark::cli

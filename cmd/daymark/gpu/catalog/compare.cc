@@ -3,6 +3,7 @@
 
 #include "audit/translate.h"
 #include "common/answer_printer.h"
+#include "common/commands.h"
 #include "common/data_files.h"
 #include <fmt/format.h>
 
@@ -76,20 +77,18 @@ Outcome<Exit> print_comparison(const CompareOptions& options, const Session& ses
 
 }  // namespace
 
-void add_catalog_compare(CLI::App& family, Session& session) {
+void define_gpu_catalog_compare(CLI::App& command, Session& session) {
   auto options = std::make_shared<CompareOptions>();
   options->folder = data_path("catalog");
-  CLI::App* command = family.add_subcommand(
-      "compare", "Compare systems or chips, each as a multiple of the last one");
   command
-      ->add_option("id", options->ids,
-                   "Two or more systems or chips, such as cm384 nvl72 or H20 H100")
+      .add_option("id", options->ids,
+                  "Two or more systems or chips, such as cm384 nvl72 or H20 H100")
       ->required()
       ->expected(2, 8);
-  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  add_svg_option(*command, options->svg);
-  command->footer("Example: daymark gpu catalog compare cm384 nvl72 --svg compared.svg");
-  on_run_translated(session, *command,
+  command.add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
+  add_svg_option(command, options->svg);
+  command.footer("Example: daymark gpu catalog compare cm384 nvl72 --svg compared.svg");
+  on_run_translated(session, command,
                     [options, &session] { return print_comparison(*options, session); });
 }
 

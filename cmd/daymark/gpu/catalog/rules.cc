@@ -2,6 +2,7 @@
 
 #include "audit/translate.h"
 #include "common/answer_printer.h"
+#include "common/commands.h"
 #include "common/data_files.h"
 #include "gpu/catalog/phrases.h"
 
@@ -74,21 +75,19 @@ void add_rules_option(CLI::App& command, std::string& file) {
       ->type_name("FILE");
 }
 
-void add_catalog_rules(CLI::App& family, Session& session) {
+void define_gpu_catalog_rules(CLI::App& command, Session& session) {
   auto options = std::make_shared<RulesOptions>();
   options->folder = data_path("catalog");
-  CLI::App* command = family.add_subcommand(
-      "rules", "Check chips against the export rules on each date and show the calculation");
-  command->add_option("chip", options->chips, "Chips, e.g. H20 H100 910C")->required();
+  command.add_option("chip", options->chips, "Chips, e.g. H20 H100 910C")->required();
   command
-      ->add_option("--on", options->on,
-                   "Date to check (default: every date on which the rules changed)")
+      .add_option("--as-of", options->on,
+                  "Date to check (default: every date on which the rules changed)")
       ->type_name("YYYY-MM-DD");
-  add_rules_option(*command, options->rules);
-  command->add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  command->footer(std::string("Example: daymark gpu catalog rules H20 H100 --as-of 2025-05-01\n") +
-                  rules_notice);
-  on_run_translated(session, *command,
+  add_rules_option(command, options->rules);
+  command.add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
+  command.footer(std::string("Example: daymark gpu catalog rules H20 H100 --as-of 2025-05-01\n") +
+                 rules_notice);
+  on_run_translated(session, command,
                     [options, &session] { return tell_rules(*options, session); });
 }
 

@@ -12,8 +12,6 @@
 
 namespace daymark::cli {
 
-void add_catalog_rules(CLI::App& family, Session& session);
-
 /// Adds --rules FILE, which defaults to the built-in table. `file` must outlive the command.
 void add_rules_option(CLI::App& command, std::string& file);
 

@@ -1,4 +1,5 @@
 // daymark gpu firmware attest: signs a statement that this party built an image from source.
+#include "common/commands.h"
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -56,35 +57,33 @@ Outcome<Exit> attest_image(const BuiltImage& options, const Session& session) {
 
 }  // namespace
 
-void add_firmware_attest(CLI::App& family, Session& session) {
+void define_gpu_firmware_attest(CLI::App& command, Session& session) {
   auto options = std::make_shared<BuiltImage>();
-  CLI::App* command = family.add_subcommand(
-      "attest", "Rebuild an image and sign a statement that it matches the source");
-  command->add_option("image", options->image, "Firmware image file")->required();
+  command.add_option("image", options->image, "Firmware image file")->required();
   command
-      ->add_option("--source", options->source.directory,
-                   "Directory that contains Daymark's source code")
+      .add_option("--source", options->source.directory,
+                  "Directory that contains Daymark's source code")
       ->capture_default_str();
-  command->add_option("--arch", options->source.machine, "Processor architecture of the chip")
+  command.add_option("--arch", options->source.machine, "Processor architecture of the chip")
       ->check(CLI::IsMember({"rv64", "rv32"}))
       ->capture_default_str();
-  command->add_flag(
+  command.add_flag(
       "--built", options->built,
       "Skip the rebuild, because you built this image yourself with `daymark gpu firmware build`");
   command
-      ->add_option("--version", options->version,
-                   "Version number of the image, which must match the firmware order")
+      .add_option("--image-version", options->version,
+                  "Version number of the image, which must match the firmware order")
       ->required();
-  command->add_option("--commit", options->commit, "Source commit that the image was built from")
+  command.add_option("--commit", options->commit, "Source commit that the image was built from")
       ->required();
-  command->add_option("--key", options->key, std::string("A party's signing key: ") + signer_help)
+  command.add_option("--key", options->key, std::string("A party's signing key: ") + signer_help)
       ->required();
-  command->add_option("--out", options->out, "Attestation file to write")->required();
-  command->footer(
+  command.add_option("--out", options->out, "Attestation file to write")->required();
+  command.footer(
       "Example: daymark gpu firmware attest governor.bin --source . --image-version 12 --commit "
       "4f1c… "
       "--key maker.key --out maker.attestation");
-  session.on_run(*command, [options, &session] { return attest_image(*options, session); });
+  session.on_run(command, [options, &session] { return attest_image(*options, session); });
 }
 
 }  // namespace daymark::cli

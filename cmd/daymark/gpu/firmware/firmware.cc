@@ -73,28 +73,20 @@ void add_source(CLI::App& command, FirmwareOptions& options) {
 
 }  // namespace
 
-void add_firmware(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("firmware", "Build, verify and install the governor's firmware image");
-  family->require_subcommand(1);
-  auto building = std::make_shared<FirmwareOptions>();
-  CLI::App* build_command =
-      family->add_subcommand("build", "Build the firmware image reproducibly");
-  build_command->add_option("--out", building->image, "Firmware image file")->required();
-  add_source(*build_command, *building);
-  build_command->footer("Example: daymark gpu firmware build --source . --out governor.bin");
-  session.on_run(*build_command, [building, &session] { return build(*building, session); });
+void define_gpu_firmware_build(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FirmwareOptions>();
+  command.add_option("--out", options->image, "Firmware image file")->required();
+  add_source(command, *options);
+  command.footer("Example: daymark gpu firmware build --source . --out governor.bin");
+  session.on_run(command, [options, &session] { return build(*options, session); });
+}
 
-  auto verifying = std::make_shared<FirmwareOptions>();
-  CLI::App* verify_command = family->add_subcommand(
-      "verify", "Check that an image matches a build from source, bit for bit");
-  verify_command->add_option("image", verifying->image, "Firmware image file")->required();
-  add_source(*verify_command, *verifying);
-  verify_command->footer("Example: daymark verify firmware governor.bin --source .");
-  session.on_run(*verify_command,
-                 [verifying, &session] { return verify_image(*verifying, session); });
-  add_firmware_attest(*family, session);
-  add_firmware_chip(*family, session);
+void define_verify_firmware(CLI::App& command, Session& session) {
+  auto options = std::make_shared<FirmwareOptions>();
+  command.add_option("image", options->image, "Firmware image file")->required();
+  add_source(command, *options);
+  command.footer("Example: daymark verify firmware governor.bin --source .");
+  session.on_run(command, [options, &session] { return verify_image(*options, session); });
 }
 
 }  // namespace daymark::cli

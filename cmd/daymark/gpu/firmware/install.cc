@@ -103,25 +103,26 @@ Outcome<governor::ImageClaim> ask_image_claim(const std::string& socket) {
   return *claim;
 }
 
-void add_firmware_chip(CLI::App& family, Session& session) {
-  auto asking = std::make_shared<IdentifyOptions>();
-  CLI::App* ask = family.add_subcommand(
-      "identify", "Show which firmware image a chip runs, from its signed statement");
-  ask->add_option("--governor", asking->socket, "Path of the governor's socket")->required();
-  CLI::Option* chain = ask->add_option("--chain", asking->chain, "The chip's certificate (PEM)");
-  CLI::Option* root = ask->add_option("--root", asking->root, "The maker's root certificate (PEM)");
+void define_gpu_firmware_identify(CLI::App& command, Session& session) {
+  auto options = std::make_shared<IdentifyOptions>();
+  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  CLI::Option* chain =
+      command.add_option("--chain", options->chain, "The chip's certificate (PEM)");
+  CLI::Option* root =
+      command.add_option("--maker-root", options->root, "The maker's root certificate (PEM)");
   chain->needs(root);
   root->needs(chain);
-  ask->footer(
+  command.footer(
       "Example: daymark gpu firmware identify --governor g.sock --chain c.pem --maker-root ca.pem");
-  session.on_run(*ask, [asking, &session] { return identify(*asking, session); });
+  session.on_run(command, [options, &session] { return identify(*options, session); });
+}
 
-  auto putting = std::make_shared<InstallOptions>();
-  CLI::App* put = family.add_subcommand("install", "Install an approved firmware image on a chip");
-  put->add_option("image", putting->image, "Firmware image file")->required();
-  put->add_option("--governor", putting->socket, "Path of the governor's socket")->required();
-  put->footer("Example: daymark gpu firmware install governor.bin --governor g.sock");
-  session.on_run(*put, [putting, &session] { return install(*putting, session); });
+void define_gpu_firmware_install(CLI::App& command, Session& session) {
+  auto options = std::make_shared<InstallOptions>();
+  command.add_option("image", options->image, "Firmware image file")->required();
+  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  command.footer("Example: daymark gpu firmware install governor.bin --governor g.sock");
+  session.on_run(command, [options, &session] { return install(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -12,7 +12,4 @@ namespace daymark::cli {
 /// Requests the chip's statement for a fresh nonce, and verifies both of its signatures.
 [[nodiscard]] Outcome<governor::ImageClaim> ask_image_claim(const std::string& socket);
 
-/// Adds `gpu firmware identify` and `gpu firmware install`.
-void add_firmware_chip(CLI::App& family, Session& session);
-
 }  // namespace daymark::cli
