@@ -1,4 +1,4 @@
-// daymark pod: manages allocations, which count each job's GPUs against the cluster limit.
+// daymark allocation: manages allocations, which count each job's GPUs against the cluster limit.
 #include <algorithm>
 #include <array>
 
@@ -11,7 +11,10 @@
 #include "daymark/cluster/errors.h"
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/cluster/quota_settings.h"
+#include "daymark/gate/cluster/rank_listener.h"
 #include "daymark/gate/levels.h"
+#include "daymark/net/signals.h"
+#include "daymark/node/service_setup.h"
 
 namespace daymark::cli {
 
@@ -141,6 +144,38 @@ Outcome<Exit> list_allocations(const std::string& only, const Session& session) 
   return Exit::success;
 }
 
+Outcome<Exit> count_ranks(const std::string& socket, const Session& session) {
+  const std::unique_ptr<Clock> clock = session.clock();
+  DAYMARK_TRY(const auto counter, cluster::JobCounter::open(home_folder(), "nccl", *clock));
+  if (!counter->has_quota_service() && !counter->has_gpus()) {
+    return refuse(errc::pod_nowhere, node::host_name());
+  }
+  cluster::RankListenerOptions options{.path = socket};
+  options.job_of = [](int pid) { return cluster::job_of_peer(pid); };
+  DAYMARK_TRY(cluster::RankListener listener,
+              cluster::RankListener::listen(
+                  std::move(options), std::bind_front(&cluster::JobCounter::count, counter.get())));
+  const net::StopSignals signals([&] { listener.stop(); });
+  session.print({{"socket", socket}}, "listening for rank counts at " + socket);
+  (void)std::fflush(stdout);
+  listener.run();
+  return Exit::success;
+}
+
+Outcome<Exit> use_quota_service(cluster::QuotaSettings settings, const Session& session) {
+  if (settings.address == "none") {
+    DAYMARK_CHECK(cluster::clear_quota_settings(home_folder()));
+    session.print({{"register", nullptr}},
+                  "the gates on this machine now use no cluster quota service");
+    return Exit::success;
+  }
+  DAYMARK_TRY(settings, cluster::select_quota_service(home_folder(), settings));
+  session.print(
+      {{"register", settings.address}},
+      "the gates on this machine now use the cluster quota service at " + settings.address);
+  return Exit::success;
+}
+
 }  // namespace
 
 void define_allocation_open(CLI::App& command, Session& session) {
@@ -197,6 +232,36 @@ void define_allocation_show(CLI::App& command, Session& session) {
       ->required();
   command.footer("Example: daymark allocation show --job slurm:12");
   session.on_run(command, [job, &session] { return list_allocations(*job, session); });
+}
+
+void define_allocation_ranks(CLI::App& command, Session& session) {
+  auto socket = std::make_shared<std::string>("/run/daymark-ranks/socket");
+  command
+      .add_option("--socket", *socket,
+                  "Path of the socket that the plugin connects to. All users may connect")
+      ->envname("DAYMARK_RANKS")
+      ->capture_default_str();
+  command.footer("Example: daymark allocation ranks --socket /run/daymark-ranks/socket");
+  session.on_run(command, [socket, &session] { return count_ranks(*socket, session); });
+}
+
+void define_allocation_use(CLI::App& command, Session& session) {
+  auto settings = std::make_shared<cluster::QuotaSettings>();
+  command
+      .add_option("register", settings->address,
+                  "Socket path or URL of the quota service, or 'none'")
+      ->required();
+  command.add_option("--credential", settings->credential_file,
+                     "Credential file that the quota service created for hosts (mode 0600)");
+  command.add_option("--tls-ca", settings->trust.ca_file,
+                     "File of CA certificates to trust for HTTPS");
+  command.add_option(
+      "--tls-pin", settings->trust.pin,
+      "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet pin`");
+  command.add_flag("--insecure-cleartext", settings->insecure_cleartext,
+                   "Allow sending the credential to another machine without TLS");
+  command.footer("Example: daymark allocation use https://head:7443 --credential node7.credential");
+  session.on_run(command, [settings, &session] { return use_quota_service(*settings, session); });
 }
 
 }  // namespace daymark::cli

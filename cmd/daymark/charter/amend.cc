@@ -1,4 +1,5 @@
-// daymark charter amend: the next revision of a charter, for an `amend` order.
+// daymark charter amend|upgrade|replace-key: writes the next revision of a charter, and proposes
+// it.
 #include "charter/report.h"
 #include "common/amending.h"
 #include "common/authority_access.h"
@@ -97,6 +98,30 @@ Outcome<Exit> amend(const AmendOptions& options, const Session& session) {
   return Exit::success;
 }
 
+struct UpgradeOptions {
+  std::vector<std::string> keys;
+  AuthorityAccess authority;
+};
+
+Outcome<Exit> upgrade_charter(const UpgradeOptions& options, const Session& session) {
+  DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
+  const auto newest = static_cast<unsigned>(order::newest_edition);
+  nlohmann::ordered_json document{{"edition", newest},
+                                  {"changes", nlohmann::ordered_json::array()}};
+  if (party->charter().edition == order::newest_edition) {
+    session.print(document, fmt::format("The charter already has edition {}.\n", newest));
+    return Exit::success;
+  }
+  DAYMARK_TRY(order::CharterSpec spec, order::next_revision(party->charter()));
+  DAYMARK_CHECK(order::change(spec, {"edition", std::to_string(newest)}, {}));
+  DAYMARK_TRY(const std::vector<Byte> next, order::charter_new(spec, party->signing().random));
+  const auto changes = changes_of(party->charter(), next);
+  document["changes"] = changes_json(changes);
+  DAYMARK_TRY(const std::string text, amend_charter(*party, next, document, session));
+  session.print(document, changes_text(changes) + text);
+  return Exit::success;
+}
+
 }  // namespace
 
 void define_charter_amend(CLI::App& command, Session& session) {
@@ -139,6 +164,43 @@ void define_charter_amend(CLI::App& command, Session& session) {
       "--submit\n"
       "Without --submit, continue with: daymark order draft amend --new-charter next.charter …");
   session.on_run(command, [options, &session] { return amend(*options, session); });
+}
+
+void define_charter_upgrade(CLI::App& command, Session& session) {
+  auto options = std::make_shared<UpgradeOptions>();
+  command
+      .add_option("--key", options->keys,
+                  std::string("A party's key to sign with (default: the keys in the local "
+                              "installation): ") +
+                      signer_help)
+      ->allow_extra_args(false);
+  add_authority_options(command, options->authority);
+  command.footer(
+      "Example: daymark charter upgrade --key owner.key\n"
+      "The amendment takes effect after the notice period. Hosts with an earlier release can no "
+      "longer join the fleet after that.");
+  session.on_run(command, [options, &session] { return upgrade_charter(*options, session); });
+}
+
+void define_charter_replace_key(CLI::App& command, Session& session) {
+  auto change = std::make_shared<KeyChange>();
+  change->keeps_spare = true;
+  command.add_option("party", change->party, "Name of the party, such as owner")->required();
+  command
+      .add_option("public-key", change->key,
+                  "The party's new public key file. If only its spare key is lost, give its "
+                  "present one")
+      ->required();
+  command.add_option("--spare", change->spare,
+                     "Public key file of a new spare key (default: keep the present spare key)");
+  add_key_change_options(command, *change);
+  command.footer(
+      "Example: daymark charter replace-key owner new/owner.pub --key owner-spare.key\n"
+      "If a witness, mirror or beacon lost its key, let a new one join and run `daymark fleet "
+      "admit NEW "
+      "--replace OLD`. Restore a lost log key from a backup, because the amendment that replaces "
+      "it must itself be logged.");
+  session.on_run(command, [change, &session] { return change_party_keys(*change, session); });
 }
 
 }  // namespace daymark::cli

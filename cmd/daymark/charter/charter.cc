@@ -1,10 +1,13 @@
-// daymark charter new|show|check|amend: who may do what to a fleet.
+// daymark charter new|show|check|export: creates, explains, checks and saves a charter, which says
+// who may do what to a fleet.
 #include "charter/report.h"
 #include "common/amending.h"
 #include "common/commands.h"
-#include "common/profile_option.h"
+#include "common/home.h"
+#include "common/proposing.h"
 #include <fmt/format.h>
 
+#include "daymark/authority/client/charter_history.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -66,6 +69,77 @@ Outcome<Exit> check_charter(const std::string& file, const Session& session) {
   return print_report(CharterReport(charter, session.clock()->now()), session);
 }
 
+struct CharterExportOptions {
+  std::string out;
+  std::string from;
+  std::vector<std::string> keys;
+  AuthorityAccess authority;
+};
+
+Outcome<std::vector<Byte>> charter_to_prove_from(const CharterExportOptions& options) {
+  if (!options.from.empty()) return read_file(options.from, order::charter_size_max);
+  DAYMARK_TRY(const auto home, home_context());
+  if (home) return read_file(home->charter, order::charter_size_max);
+  return refuse(errc::usage_wrong, "--from",
+                "Specify an earlier charter of this fleet that you trust. There is no installation "
+                "in " +
+                    home_folder());
+}
+
+/// Says whose keys these are according to the verified charter. Returns the text to print.
+Outcome<std::string> name_key_holders(const order::Charter& charter, const client::Signing& signing,
+                                      nlohmann::ordered_json& document) {
+  std::string text;
+  for (const auto& key : signing.keys) {
+    const auto id = crypto::key_id(key->public_key());
+    const auto index = charter.party_of(id);
+    if (!index) {
+      return refuse(errc::order_signer_unknown, "--key",
+                    "The verified charter does not list this key.");
+    }
+    const order::Party& party = charter.parties.at(*index);
+    const bool is_spare = party.key != key->public_key();
+    document["keys"].push_back(
+        {{"id", to_hex(id.bytes)}, {"party", party.name}, {"spare", is_spare}});
+    text += fmt::format("Your key {} is the {}'s {}key.\n", to_hex(id.bytes), party.name,
+                        is_spare ? "spare " : "");
+  }
+  return text;
+}
+
+Outcome<Exit> export_charter(const CharterExportOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> trusted, charter_to_prove_from(options));
+  DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
+  DAYMARK_TRY(const client::CharterHistory history,
+              client::fetch_charter_history(party->client(), trusted, session.clock()->now()));
+  DAYMARK_TRY(const order::Charter charter,
+              about(order::parse_charter(history.in_force), "charter"));
+  const std::string origin = to_hex(crypto::sha256(trusted));
+  nlohmann::ordered_json document{{"charter", options.out},
+                                  {"revision", charter.revision},
+                                  {"fingerprint", to_hex(charter.hash)},
+                                  {"trial", charter.trial},
+                                  {"proved_from", origin},
+                                  {"next_binds_at", nullptr}};
+  DAYMARK_TRY(const std::string holders,
+              options.keys.empty() && saved_key().empty()
+                  ? Outcome<std::string>()
+                  : name_key_holders(charter, party->signing(), document));
+  DAYMARK_TRY(const std::string kept, order::save_charter(options.out, history.in_force));
+  if (!kept.empty()) document["kept"] = kept;
+  std::string text = kept_text(options.out, kept) +
+                     fmt::format("{}: revision {}, fingerprint {}\nIt was verified from {}.\n",
+                                 options.out, charter.revision, to_hex(charter.hash), origin) +
+                     holders;
+  if (history.pending) {
+    const std::string binds = to_rfc3339(history.pending->binds_at);
+    document["next_binds_at"] = binds;
+    text += fmt::format("An amendment replaces it at {}. Export it again then.\n", binds);
+  }
+  session.print(document, text);
+  return Exit::success;
+}
+
 }  // namespace
 
 void define_charter_new(CLI::App& command, Session& session) {
@@ -83,6 +157,25 @@ void define_charter_new(CLI::App& command, Session& session) {
   session.on_run(command, [spec, out, owner_controlled, &session] {
     return make_charter(*spec, *out, *owner_controlled, session);
   });
+}
+
+void define_charter_export(CLI::App& command, Session& session) {
+  auto options = std::make_shared<CharterExportOptions>();
+  command
+      .add_option("file", options->out,
+                  "Charter file to write. An existing file is kept as a numbered copy")
+      ->required();
+  command.add_option("--charter", options->from,
+                     "An earlier charter that you trust (default: the local installation's)");
+  command
+      .add_option(
+          "--key", options->keys,
+          std::string("A party's key to log in with, on a machine that has no credential: ") +
+              signer_help)
+      ->allow_extra_args(false);
+  add_authority_options(command, options->authority);
+  command.footer("Example: daymark charter export fleet.charter");
+  session.on_run(command, [options, &session] { return export_charter(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,6 +1,5 @@
 #include "common/proposing.h"
 
-#include "common/forecast_text.h"
 #include "common/home.h"
 #include "common/order_summary.h"
 #include "common/phrases.h"

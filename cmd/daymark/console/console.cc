@@ -9,13 +9,13 @@
 #include "common/data_files.h"
 #include "common/home.h"
 #include "common/localised.h"
-#include "console/phrases.h"
 #include <fmt/format.h>
 #include <unistd.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/phrase.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/crypto/random.h"
 #include "daymark/node/installation/errors.h"
@@ -23,6 +23,12 @@
 #include "daymark/os/process.h"
 
 namespace daymark::cli {
+
+namespace console_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "console/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace console_phrase
 
 namespace {
 

@@ -1,5 +1,5 @@
-// daymark up address: changes the address of the fleet's authority.
-// daymark up rotate-tls: replaces its TLS key.
+// daymark fleet address|rotate-tls|pin: changes the authority's address, replaces its TLS key, and
+// prints the pin of a certificate.
 #include "daymark/node/installation/address.h"
 
 #include <thread>
@@ -7,7 +7,7 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
-#include "up/phrases.h"
+#include "up/up.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/node/installation/certificate.h"
@@ -64,6 +64,14 @@ Outcome<Exit> set_authority_address(const std::string& asked, installation::Addr
   return Exit::success;
 }
 
+Outcome<Exit> print_pin(const std::string& file, const Session& session) {
+  DAYMARK_TRY(const std::string pem, read_text(file, 1UL << 20));
+  const Outcome<Digest> pin = net::certificate_pin(pem);
+  if (!pin) return refuse(pin.error().error.code, file);
+  session.print({{"pin", to_hex(*pin)}}, to_hex(*pin));
+  return Exit::success;
+}
+
 }  // namespace
 
 void define_fleet_address(CLI::App& command, Session& session) {
@@ -97,6 +105,13 @@ void define_fleet_rotate_tls(CLI::App& command, Session& session) {
   session.on_run(command, [directory, &session] {
     return localised_outcome(session.language(), rotate_tls(*directory, session));
   });
+}
+
+void define_fleet_pin(CLI::App& command, Session& session) {
+  auto file = std::make_shared<std::string>();
+  command.add_option("certificate", *file, "Certificate file (PEM)")->required();
+  command.footer("Example: daymark fleet pin tls.pem");
+  session.on_run(command, [file, &session] { return print_pin(*file, session); });
 }
 
 }  // namespace daymark::cli

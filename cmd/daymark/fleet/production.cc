@@ -1,14 +1,16 @@
-#include "fleet/production.h"
+// daymark fleet production|handover: hands the roles of all parties, or of one party, over to keys
+// that are kept on other machines. Each takes one amendment.
+#include "daymark/node/installation/production/production.h"
 
 #include <filesystem>
 
 #include "common/amending.h"
 #include "common/commands.h"
 #include "common/order_summary.h"
-#include "common/profile_option.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/disclosures.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
@@ -18,7 +20,6 @@
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/production/handover.h"
 #include "daymark/node/installation/production/party_access.h"
-#include "daymark/node/installation/production/production.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/trust.h"
 
@@ -209,6 +210,21 @@ class ProductionRun {
   std::string text_;
 };
 
+struct HandoverOptions {
+  KeyChange change;
+  std::vector<std::string> files;  ///< Public key files: the new key, and optionally its spare.
+};
+
+Outcome<Exit> hand_party_over(HandoverOptions options, const Session& session) {
+  options.change.key = options.files.front();
+  if (options.files.size() > 1) options.change.spare = options.files.back();
+  Outcome<Exit> done = change_party_keys(options.change, session);
+  if (done || done.error().error.code != errc::authority_amendment_waits) return done;
+  // Scripts know this case by the name of the error that release 0.2 gives.
+  return refuse(errc::installation_other, "handover",
+                "another amendment is pending; " + done.error().detail);
+}
+
 }  // namespace
 
 void define_fleet_production(CLI::App& command, Session& session) {
@@ -245,13 +261,34 @@ void define_fleet_production(CLI::App& command, Session& session) {
   command.get_option("--check")->excludes("--save-charter");
   command.add_option("--dir", options->directory, home_help);
   command.footer("Example: daymark fleet production --parties public-keys");
-  session.on_run(command, [options, &up, &session]() -> Outcome<Exit> {
+  session.on_run(command, [options, &command, &session]() -> Outcome<Exit> {
+    // Under the released name `up production`, the parent has options with the same names.
+
     for (const char* const option : {"--parties", "--profile"}) {
-      if (up.count(option) > 0)
+      const CLI::Option* const misplaced = command.get_parent()->get_option_no_throw(option);
+      if (misplaced != nullptr && misplaced->count() > 0)
         return refuse(errc::usage_wrong, option, "Put this option after `production`.");
     }
     return ProductionRun(*options, session).run();
   });
+}
+
+void define_fleet_handover(CLI::App& command, Session& session) {
+  auto options = std::make_shared<HandoverOptions>();
+  command
+      .add_option("party", options->change.party,
+                  "Party to hand over: owner, maker, regulator or authority")
+      ->required();
+  command
+      .add_option("keys", options->files,
+                  "The party's new public key file, optionally followed by a spare key")
+      ->required()
+      ->expected(1, 2);
+  add_key_change_options(command, options->change);
+  command.footer(
+      "Example: daymark fleet handover owner owner.pub owner-spare.pub\n"
+      "To hand over all parties at once, use `daymark fleet production`.");
+  session.on_run(command, [options, &session] { return hand_party_over(*options, session); });
 }
 
 }  // namespace daymark::cli

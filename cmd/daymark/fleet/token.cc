@@ -2,7 +2,7 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
-#include "up/phrases.h"
+#include "up/up.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/client.h"

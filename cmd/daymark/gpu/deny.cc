@@ -1,8 +1,8 @@
 // daymark gpu deny|restore: denies one GPU its licence on the grounds of a finding, and ends that.
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "common/forecast_text.h"
 #include "common/home.h"
+#include "common/order_summary.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
 

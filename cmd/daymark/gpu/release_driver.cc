@@ -3,13 +3,19 @@
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/home.h"
-#include "gpu/driver_phrases.h"
 
 #include "daymark/base/errors.h"
+#include "daymark/base/phrase.h"
 #include "daymark/device/isolation/driver_release.h"
 #include "daymark/node/installation/state_files.h"
 
 namespace daymark::cli {
+
+namespace host_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "gpu/driver_phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace host_phrase
 
 namespace {
 

@@ -3,17 +3,23 @@
 #include <algorithm>
 
 #include "common/localised.h"
-#include "gpu/phrases.h"
 #include "status/text.h"
 
 #include "daymark/agent/words.h"
 #include "daymark/authority/client/chip_list.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 
 namespace daymark::cli {
+
+namespace chip_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "gpu/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace chip_phrase
 
 namespace {
 

@@ -1,4 +1,4 @@
-#include "order/apply.h"
+// daymark order apply: gives a signed resume order to this machine's GPUs without the authority.
 
 #include <algorithm>
 

@@ -5,8 +5,8 @@
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
-#include "common/forecast_text.h"
 #include "common/home.h"
+#include "common/order_summary.h"
 #include "common/phrases.h"
 #include "common/signers.h"
 #include <fmt/format.h>

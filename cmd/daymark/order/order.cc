@@ -1,31 +1,28 @@
-// daymark order draft|batch|propose|leaves|sign|submit|apply|show|appeal: from a draft to the log.
+// daymark order sign|submit|show|appeal: takes a drafted order to the log, explains it, and appeals
+// against it.
 #include <filesystem>
 
+#include "common/amending.h"
 #include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
-#include "common/forecast_text.h"
-#include "common/geofence_guard.h"
 #include "common/home.h"
 #include "common/order_summary.h"
 #include "common/phrases.h"
 #include "common/signers.h"
-#include "order/apply.h"
-#include "order/drafting.h"
-#include "order/leaf_printer.h"
 #include "order/order_files.h"
-#include "order/propose.h"
-#include "order/submitted.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/batch_review.h"
 #include "daymark/authority/client/order_lookup.h"
 #include "daymark/authority/orders/order_check.h"
+#include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/protocol/leaf_list.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/order/appeal.h"
 #include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
@@ -38,120 +35,105 @@ namespace daymark::cli {
 
 namespace {
 
-Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
-  std::optional<authority::AuthorityClient> server;
-  if (options.charter.empty()) {
-    DAYMARK_TRY(server, client_of(options.authority));
-  }
-  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
-  DAYMARK_TRY(const order::Charter charter,
-              about(order::parse_charter(encoded), server ? "charter" : options.charter));
-  const UnixMillis now = session.clock()->now();
-  crypto::SystemRandom random;
-  DAYMARK_TRY(const order::OrderFile file, draft_from(options, [&](const auto& request) {
-                return server ? client::draft_order(*server, request, now, random)
-                              : client::draft_offline(charter, request, now, random);
-              }));
-  DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), options.out));
-  auto ended = nlohmann::ordered_json::object();
-  if (server) {
-    DAYMARK_CHECK(guard_order_geofences(
-        *server, file, {.ends = options.ends_fence, .is_draft = true}, ended, session));
-  }
-  DAYMARK_CHECK(write_draft(options.out, order::print_order_file(file), server ? &*server : nullptr,
-                            session));
-  const order::Timing timing = order::timing_of(parsed, charter, parsed.issued);
-  nlohmann::ordered_json out{
-      {"order", to_hex(parsed.hash)}, {"file", options.out}, {"timing", order_timing_json(timing)}};
-  out.update(ended);
-  std::string text =
-      fmt::format("{}: unsigned {} order {}{}\n", options.out, options.kind, to_hex(parsed.hash),
-                  options.chips.empty() ? ", for the whole fleet" : "");
-  if (timing.drafted_length.value != 0) text += order::describe_timing(timing, session.language());
-  if (parsed.kind == order::OrderKind::amend) text += amendment_warning(file, out);
-  session.print(out, text);
-  return Exit::success;
+/// A whole hash needs no authority, so that an appeal can be signed offline.
+Outcome<Digest> order_hash_of(const std::string& text, const AuthorityAccess& access) {
+  if (text.size() == 64 || !client::is_hash_prefix(text)) return hex_argument<32>("ORDER", text);
+  DAYMARK_TRY(const authority::AuthorityClient server, client_of(access));
+  return client::find_order(server, text);
 }
 
-struct BatchOptions {
+/// The history of a submitted order, one line per event.
+std::string timeline_text(const nlohmann::json& order, const authority::AuthorityClient& server) {
+  std::string out = fmt::format("{} order {}\n", order.value("kind", ""), order.value("hash", ""));
+  const client::SubmittedOrder stated = client::parse_submitted_order(order);
+  if (stated.confirmed_order) {
+    out += fmt::format("rejects the appeal against the suspension {}\n",
+                       to_hex(*stated.confirmed_order));
+  }
+  if (order.contains("reason")) out += fmt::format("reason: {}\n", order.value("reason", ""));
+  if (!stated.chips.empty() || stated.is_suspension)
+    out += fmt::format("GPUs: {}\n", client::targets_text(&server, stated.chips));
+  for (const auto& one : order.value("changes", nlohmann::json::array())) {
+    out +=
+        changes_text({{one.value("member", ""), one.value("before", ""), one.value("after", "")}});
+  }
+  for (const auto& event : order.value("life", nlohmann::json::array())) {
+    const bool dated = event.contains("at") && event["at"].is_string();
+    const std::string detail = event.value("detail", "");
+    out += fmt::format("{:20}  {:{}}{}\n", dated ? event["at"].get<std::string>() : "",
+                       event.value("event", ""), detail.empty() ? 0 : 11, detail);
+  }
+  return out;
+}
+
+struct AppealOptions {
+  std::string order;
   AuthorityAccess authority;
-  std::string terms;
+  std::string key;
+  std::string text;
+  std::string charter;
   std::string out;
 };
 
-Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& terms,
-                          const std::string& out, const Session& session) {
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
-  DAYMARK_TRY(const authority::DraftedBatch drafted, client.draft_batch(terms));
-  DAYMARK_CHECK(write_draft(out, drafted.order_file, &client, session));
-  DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
-  DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(charter), "charter"));
-  LeafPrinter printer(out, client, parsed, session);
-  DAYMARK_CHECK(client::visit_leaves(client, drafted.content,
-                                     [&](const order::Leaf& leaf) { return printer.print(leaf); }));
-  printer.finish(fmt::format(
-      "{}: review every leaf (one licence or denial per GPU), then sign with `daymark order sign`",
-      out));
+Outcome<Exit> appeal(const AppealOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  Signers signers;
+  const std::string key_name = options.key.empty() ? saved_key() : options.key;
+  if (key_name.empty()) {
+    return refuse(errc::usage_wrong, "--key",
+                  "Specify the owner's key, or run `daymark login` with it.");
+  }
+  DAYMARK_TRY(const auto key, signers.open(key_name));
+  order::AppealSource source{charter.fleet, {}, session.clock()->now(), options.text};
+  DAYMARK_TRY(source.order, order_hash_of(options.order, options.authority));
+  DAYMARK_TRY(const std::vector<Byte> entry, order::make_appeal(source, *key));
+  DAYMARK_CHECK(about(order::read_appeal_entry(entry), "--text"));
+  if (!charter.party_of(crypto::key_id(key->public_key())))
+    return std::unexpected(unknown_key(key_name, charter, session.language()));
+  if (!options.out.empty()) {
+    DAYMARK_CHECK(about(order::verify_appeal(entry, charter), "--key"));
+    DAYMARK_CHECK(write_file(options.out, entry));
+    session.print({{"file", options.out}}, options.out + ": signed, but not submitted yet");
+    return Exit::success;
+  }
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
+  Outcome<std::string> submitted = client.submit_appeal(entry);
+  if (!submitted && submitted.error().error.code == errc::authority_not_found) {
+    return refuse(errc::authority_not_found, options.order,
+                  "no submitted suspension has this hash; a proposal must pass before you can "
+                  "appeal, and to contest a denial, run `daymark gpu restore GPU`");
+  }
+  DAYMARK_TRY(const std::string answer, std::move(submitted));
+  DAYMARK_TRY(const nlohmann::json said, about(parse_json(answer), "authority"));
+  const auto stated = client::fetch_submitted_order(client, source.order);
+  const UnixMillis logged = from_rfc3339(said.value("logged_at", "")).value_or(UnixMillis{});
+  const bool is_over = stated && stated->is_suspension && stated->end != stated->appeal_end &&
+                       (!stated->takes_effect || stated->latest_end <= logged);
+  const std::string effect =
+      is_over
+          ? "this suspension has already ended or been replaced; to see what applies now, run "
+            "`daymark gpu why GPU`"
+          : "unless the suspension is confirmed, it ends no later than " + said.value("term", "");
+  session.print_text(answer, fmt::format("appeal {}: {}", said.value("hash", ""), effect));
   return Exit::success;
 }
 
-Outcome<Exit> batch(const BatchOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::string terms, read_text(options.terms, 1UL << 20));
-  return draft_batch(options.authority, terms, options.out, session);
-}
-
-/// Builds licence terms from the options. Other terms are unrestricted.
-Outcome<std::string> plain_terms(const DraftOptions& options) {
-  if (options.lasting.empty()) {
-    return refuse(
-        errc::usage_wrong, "--for",
-        "Specify how long the licences last, for example --for 30d, or give a terms file.");
+/// Prints what the order does, and its history. `order` is its hash or the first digits of that.
+Outcome<Exit> show_timeline(const std::string& order, const AuthorityAccess& access,
+                            const Session& session) {
+  DAYMARK_TRY(const Digest hash, order_hash_of(order, access));
+  const std::string path = "/orders/" + to_hex(hash);
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
+  Outcome<std::string> answer = client.get(path);
+  if (!answer && answer.error().error.code == errc::authority_not_found) {
+    return refuse(errc::authority_not_found, order,
+                  "no submitted order has this hash; for proposals, run `daymark inbox`");
   }
-  DAYMARK_TRY(const Millis validity, duration_argument("--for", options.lasting));
-  const nlohmann::json terms{{"validity_s", validity.value / 1000},
-                             {"allowance_teraops", options.allowance},
-                             {"cluster_max", options.cluster}};
-  return print_json(terms);
-}
-
-Outcome<std::string> licence_terms(const DraftOptions& options) {
-  return options.terms.empty() ? plain_terms(options) : read_text(options.terms, 1UL << 20);
-}
-
-Outcome<Exit> draft_proposed(DraftOptions options, const Session& session) {
-  DAYMARK_TRY(const auto party, PartyConnection::open(options.authority, options.keys, session));
-  for (std::string& name : options.chips) {
-    DAYMARK_TRY(const ChipId chip, resolve_chip(name, party->client()));
-    name = to_hex(chip.view());
-  }
-  order::OrderFile file;
-  if (options.kind == "license") {
-    DAYMARK_TRY(const std::string terms, licence_terms(options));
-    DAYMARK_TRY(const authority::DraftedBatch drafted, party->client().draft_batch(terms));
-    DAYMARK_TRY(file, about(order::parse_order_file(drafted.order_file), "draft"));
-    DAYMARK_TRY(const order::Order parsed, about(order::parse_order(file.payload), "draft"));
-    if (parsed.kind != order::OrderKind::license) return refuse(errc::order_kind, "draft");
-  } else {
-    DAYMARK_TRY(file, draft_from(options, [&](const auto& request) {
-                  return client::draft_proposal(party->client(), request, party->signing());
-                }));
-  }
-  return propose_order(file, *party, client::OrderSource::arguments, options.ends_fence, session);
-}
-
-/// Licences are drafted by the authority, because it knows which GPUs requested one.
-Outcome<Exit> draft(DraftOptions options, const Session& session) {
-  if (options.kind != "license" && !options.terms.empty()) {
-    return refuse(errc::usage_wrong, "terms",
-                  "A terms file can only be used with `daymark order draft license`.");
-  }
-  if (options.propose) return draft_proposed(std::move(options), session);
-  for (std::string& chip : options.chips) {
-    DAYMARK_TRY(chip, chip_id_of(chip, options.authority));
-  }
-  if (options.kind != "license" || !options.charter.empty()) return draft_order(options, session);
-  DAYMARK_TRY(const std::string terms, licence_terms(options));
-  return draft_batch(options.authority, terms, options.out, session);
+  DAYMARK_TRY(const std::string body, std::move(answer));
+  DAYMARK_TRY(const nlohmann::json view, about(parse_json(body), client.url() + path));
+  session.print_text(body, view.is_object() ? timeline_text(view, client) : body);
+  return Exit::success;
 }
 
 struct SignOptions {
@@ -161,21 +143,6 @@ struct SignOptions {
   AuthorityAccess authority;
   bool without_leaves = false;
 };
-
-Outcome<Exit> leaves(const SignOptions& options, const Session& session) {
-  DAYMARK_TRY(const order::OrderFile file, read_order(options.file));
-  DAYMARK_TRY(const order::Order batch, about(order::parse_order(file.payload), "order"));
-  if (batch.kind != order::OrderKind::license) return refuse(errc::order_kind, options.file);
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
-  DAYMARK_TRY(const std::vector<Byte> charter, client.charter());
-  DAYMARK_TRY(const order::Charter parsed, about(order::parse_charter(charter), "charter"));
-  LeafPrinter printer(options.file, client, parsed, session);
-  DAYMARK_CHECK(client::check_leaves(client, batch,
-                                     [&](const order::Leaf& leaf) { return printer.print(leaf); }));
-  printer.finish(
-      fmt::format("{}: {} leaves, one for each GPU in custody", options.file, batch.count));
-  return Exit::success;
-}
 
 /// Says which file an error is about.
 Outcome<OrderSummary> summarise_file(const order::OrderFile& file, const order::Charter& charter,
@@ -313,49 +280,6 @@ Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
   return Exit::success;
 }
 
-void add_firmware_options(CLI::App& command, DraftOptions& options) {
-  command.add_option("--image", options.image, "Image file to approve (firmware orders)");
-  command.add_option("--digest", options.digest,
-                     "SHA-256 of the image, instead of --image (firmware orders)");
-  command.add_option("--version", options.version,
-                     "Version number, which must increase with every image (firmware orders)");
-  command.add_option("--commit", options.commit,
-                     "Source commit that the image was built from (firmware orders)");
-  command.add_option(
-      "--attestation", options.attestations,
-      "Build attestation from `daymark gpu firmware attest`. Give two, from different "
-      "parties (firmware orders)");
-}
-
-/// Adds --out and its alternative, and runs the command.
-void add_draft_destination(CLI::App& command, const std::shared_ptr<DraftOptions>& options,
-                           Session& session) {
-  CLI::Option* out =
-      command.add_option("--out", options->out, "Order file to write (required without --propose)");
-  CLI::Option* propose =
-      command
-          .add_flag(
-              "--propose", options->propose,
-              "Post the order for the parties to sign with `daymark inbox`, or submit it if the "
-              "keys are a quorum. A proposed suspension starts one notice period after --expires")
-          ->excludes(out);
-  command
-      .add_option("--key", options->keys,
-                  std::string("Sign the proposal with this key (repeatable; default: the keys in "
-                              "the local installation): ") +
-                      signer_help)
-      ->allow_extra_args(false)
-      ->needs(propose);
-  command
-      .add_option("--charter", options->charter,
-                  "File of the charter in force, to draft without the authority (resume orders)")
-      ->excludes(propose, "--authority");
-  command.callback([options, out, &session] {
-    if (!options->propose && out->count() == 0) throw CLI::RequiredError("--out");
-    session.run([&] { return draft(*options, session); });
-  });
-}
-
 void add_charter_source(CLI::App& command, SignOptions& options) {
   CLI::Option* file = command.add_option("--charter", options.charter, "Charter file");
   CLI::Option* url =
@@ -369,81 +293,24 @@ void add_charter_source(CLI::App& command, SignOptions& options) {
 
 }  // namespace
 
-void define_order_draft(CLI::App& command, Session& session) {
-  auto options = std::make_shared<DraftOptions>();
-  command.add_option("kind", options->kind, "Kind of order")
-      ->required()
-      ->check(CLI::IsMember(
-          {"suspend", "resume", "release", "policy", "firmware", "amend", "transfer", "license"}));
-  command.add_option("terms", options->terms,
-                     "JSON file of licence terms, instead of --for (license orders; see "
-                     "docs/reference/settings.md)");
-  add_authority_options(command, options->authority,
-                        "URL of the authority, which provides the charter and sequence numbers "
-                        "(default: the local installation's)");
-  command.add_option(
-      "--gpu", options->chips,
-      "GPUs that the order applies to, each by name, host/name, serial number or chip ID prefix "
-      "(default: the whole fleet; required for release and transfer)");
-  command.add_option("--reason", options->reason, "Reason, visible to all who may read it");
-  CLI::Option* lasting = command.add_option("--for", options->lasting,
-                                            "Duration of the suspension or licences, e.g. 12h");
-  command
-      .add_option("--cluster", options->cluster,
-                  "Maximum number of GPUs that may work together (license orders)")
-      ->capture_default_str();
-  command
-      .add_option("--allowance", options->allowance,
-                  "Compute allowance per GPU, in units of 10^12 operations (license orders)")
-      ->capture_default_str();
-  command
-      .add_option(
-          "--confirms", options->confirms,
-          "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
-      ->excludes(lasting);
-  command.add_flag("--denials", options->ends_denials,
-                   "End denials instead of suspensions (resume orders)");
-  command.add_option("--expires", options->expires,
-                     "How long the order may take to reach the log, at most 14d (default: 2h; "
-                     "with --propose 7d, or 1d for a suspension)");
-  command.add_option(
-      "--not-before", options->not_before,
-      "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
-  command.add_option("--programs", options->programs,
-                     "List from `daymark gate approve` (policy orders)");
-  command.add_option(
-      "--until", options->until,
-      "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
-  add_firmware_options(command, *options);
-  command.add_option("--new-charter", options->new_charter, "New charter (amend, transfer)");
-  command.add_option(
-      "--new-owner-key", options->new_owner_key,
-      "The new owner's signing key, which consents to the transfer (transfer orders)");
-  add_end_fence_option(command, options->ends_fence);
-  add_draft_destination(command, options, session);
-  command.footer(
-      "Example: daymark order draft suspend --authority http://127.0.0.1:7100 --gpu 5c… "
-      "--for 12h --reason 'export review' --out s.order");
-}
-
-void define_order_batch(CLI::App& command, Session& session) {
-  auto options = std::make_shared<BatchOptions>();
-  command
-      .add_option("terms", options->terms,
-                  "JSON file of licence terms (see docs/reference/http-api.md)")
+void define_order_appeal(CLI::App& command, Session& session) {
+  auto options = std::make_shared<AppealOptions>();
+  command.add_option("order", options->order, "Hash of the suspension order, or its first digits")
       ->required();
   add_authority_options(command, options->authority);
-  command.add_option("--out", options->out, "Order file to write")->required();
-  command.footer("Example: daymark order batch terms.json --authority URL --out batch.order");
-  session.on_run(command, [options, &session] { return batch(*options, session); });
-}
-
-void define_order_leaves(CLI::App& command, Session& session) {
-  auto options = std::make_shared<SignOptions>();
-  command.add_option("file", options->file, "Order file of the batch")->required();
-  add_authority_options(command, options->authority);
-  command.footer("Example: daymark order leaves batch.order --authority URL --credential s.cred");
-  session.on_run(command, [options, &session] { return leaves(*options, session); });
+  command.add_option(
+      "--key", options->key,
+      std::string("The owner's signing key (default: that of `daymark login`): ") + signer_help);
+  command.add_option("--text", options->text, "Text of the appeal, which is public")->required();
+  command.add_option("--charter", options->charter,
+                     "Charter file (default: fetch the charter from the authority)");
+  command.add_option("--out", options->out,
+                     "Write the appeal to this file instead of submitting it. You can submit the "
+                     "file in the console");
+  command.footer(
+      "Example: daymark order appeal 4f… --authority URL --key owner.key --text 'the finding names "
+      "another GPU'");
+  session.on_run(command, [options, &session] { return appeal(*options, session); });
 }
 
 void define_order_sign(CLI::App& command, Session& session) {

@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "common/authority_access.h"
 #include "common/session.h"
 
 #include "daymark/authority/client/client.h"
@@ -18,5 +19,10 @@ namespace daymark::cli {
 [[nodiscard]] Outcome<void> write_draft(const std::string& path, ByteView draft,
                                         const authority::AuthorityClient* server,
                                         const Session& session);
+
+/// Has the authority draft licences with the JSON `terms`, writes the order to the file `out` and
+/// prints its leaves.
+[[nodiscard]] Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& terms,
+                                        const std::string& out, const Session& session);
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// daymark service authority|pin|move: runs a fleet's server and manages its store.
+// daymark service authority: runs a fleet's server.
 #include <charconv>
 
 #include "common/arguments.h"
@@ -146,29 +146,6 @@ std::function<double(const std::string&)> catalogue_peaks() {
   };
 }
 
-Outcome<Exit> print_pin(const std::string& file, const Session& session) {
-  DAYMARK_TRY(const std::string pem, read_text(file, 1UL << 20));
-  const Outcome<Digest> pin = net::certificate_pin(pem);
-  if (!pin) return refuse(pin.error().error.code, file);
-  session.print({{"pin", to_hex(*pin)}}, to_hex(*pin));
-  return Exit::success;
-}
-
-Outcome<Exit> move_store(const std::string& from, const std::string& to, const Session& session) {
-  SystemClock clock;
-  crypto::SystemRandom random;
-  DAYMARK_TRY(const authority::MoveReport moved, authority::move_fleet(from, to, clock, random));
-  session.print({{"from", moved.from},
-                 {"to", moved.to},
-                 {"orders", moved.orders},
-                 {"chips", moved.chips},
-                 {"paused_ms", moved.paused.value}},
-                fmt::format("{}: now contains the fleet from {}, with {} GPUs and {} orders; "
-                            "writes were paused for {} ms",
-                            moved.to, moved.from, moved.chips, moved.orders, moved.paused.value));
-  return Exit::success;
-}
-
 }  // namespace
 
 void define_service_authority(CLI::App& command, Session& session) {
@@ -220,29 +197,6 @@ void define_service_authority(CLI::App& command, Session& session) {
     DAYMARK_CHECK(authority::run_authority(*options, *clock));
     return Exit::success;
   });
-}
-
-void define_fleet_pin(CLI::App& command, Session& session) {
-  auto file = std::make_shared<std::string>();
-  command.add_option("certificate", *file, "Certificate file (PEM)")->required();
-  command.footer("Example: daymark fleet pin tls.pem");
-  session.on_run(command, [file, &session] { return print_pin(*file, session); });
-}
-
-void define_fleet_move(CLI::App& command, Session& session) {
-  auto from = std::make_shared<std::string>();
-  auto to = std::make_shared<std::string>();
-  command.add_option("--from-store", *from, "Directory or postgres:// URL that contains the fleet")
-      ->required();
-  command
-      .add_option("--to-store", *to,
-                  "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
-                  "was moved out of")
-      ->required();
-  command.footer(
-      "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
-      "Example: daymark fleet move --from-store auth --to-store postgres://daymark@db1,db2/fleet");
-  session.on_run(command, [from, to, &session] { return move_store(*from, *to, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,22 +1,84 @@
-// daymark service beacon|relay: runs a beacon, or a relay that adds delay for simulations.
+// daymark service beacon: runs a beacon, which may also measure the other beacons and publish their
+// receipts.
 #include <algorithm>
+#include <chrono>
 #include <cmath>
+#include <condition_variable>
+#include <memory>
+#include <mutex>
+#include <stop_token>
+#include <string>
+#include <vector>
 
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "service/beacon_mesh.h"
 #include <fmt/format.h>
 
+#include "daymark/agent/beacon_mesh.h"
 #include "daymark/base/file.h"
-#include "daymark/beacon/relay_pairs.h"
+#include "daymark/base/random.h"
+#include "daymark/beacon/mesh_publisher.h"
 #include "daymark/beacon/server.h"
+#include "daymark/beacon/service.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/geo/lat_lon.h"
+#include "daymark/order/charter.h"
 
 namespace daymark::cli {
 
 namespace {
+
+struct MeshArguments {
+  std::string charter;
+  std::vector<std::string> peers;  ///< NAME=HOST:PORT
+  std::string file;
+  std::string every = "60s";
+};
+
+/// Measures the peers periodically until it is stopped.
+class MeshLoop {
+ public:
+  explicit MeshLoop(const Session& session) : session_(session) {}
+
+  /// `clock` must outlive this object.
+  Outcome<void> open(const MeshArguments& arguments, const beacon::BeaconSettings& settings,
+                     Clock& clock) {
+    DAYMARK_TRY(every_, duration_argument("--mesh-every", arguments.every));
+    DAYMARK_TRY(charter_, read_file(arguments.charter, order::charter_size_max));
+    DAYMARK_TRY(const order::Charter charter,
+                about(order::parse_charter(charter_), arguments.charter));
+    DAYMARK_TRY(beacon::MeshOptions options,
+                agent::mesh_options(settings, arguments.peers, charter, arguments.charter));
+    options.file = arguments.file;
+    publisher_ = std::make_unique<beacon::MeshPublisher>(std::move(options), clock, random_,
+                                                         agent::range_peer);
+    return {};
+  }
+
+  /// Runs on its own thread, next to the server's.
+  void run(const std::stop_token& stop) {
+    std::mutex mutex;
+    std::condition_variable_any changed;
+    while (!stop.stop_requested()) {
+      const auto problems = publisher_->round([&stop] { return !stop.stop_requested(); });
+      if (!problems) session_.log(describe(problems.error()));
+      if (problems) {
+        for (const beacon::PeerProblem& problem : *problems)
+          session_.log(fmt::format("mesh: {}: {}", problem.peer, describe(problem.failure)));
+      }
+      std::unique_lock lock(mutex);
+      changed.wait_for(lock, stop, std::chrono::milliseconds(every_.value), [] { return false; });
+    }
+  }
+
+ private:
+  const Session& session_;
+  std::vector<Byte> charter_;  ///< The peers' names point into it.
+  crypto::SystemRandom random_;
+  Millis every_;
+  std::unique_ptr<beacon::MeshPublisher> publisher_;
+};
 
 struct ServeOptions {
   beacon::BeaconOptions beacon;
@@ -58,26 +120,30 @@ Outcome<Exit> serve(ServeOptions options, const Session& session) {
   DAYMARK_CHECK(take_faults(options, options.beacon.settings.simulated_fault));
   const std::unique_ptr<Clock> clock = session.clock();
   crypto::SystemRandom random;
-  std::unique_ptr<MeshLoop> mesh;
+  MeshLoop mesh(session);
   beacon::Beside beside;
   if (!options.mesh.file.empty()) {
-    DAYMARK_TRY(mesh, MeshLoop::make(options.mesh, options.beacon.settings, *clock, session));
-    beside = [&mesh](const std::stop_token& stop) { mesh->run(stop); };
+    DAYMARK_CHECK(mesh.open(options.mesh, options.beacon.settings, *clock));
+    beside = [&mesh](const std::stop_token& stop) { mesh.run(stop); };
   }
   DAYMARK_CHECK(beacon::run_beacon(options.beacon, *clock, random, beside));
   return Exit::success;
 }
 
-Outcome<Exit> relay(const std::string& file) {
-  DAYMARK_TRY(const std::string text, read_text(file, 1UL << 20));
-  auto pairs = beacon::parse_relay_pairs(text);
-  if (!pairs) {
-    return std::unexpected(Failure(pairs.error().error, file, std::move(pairs.error().subject)));
-  }
-  beacon::RelayOptions options;
-  options.pairs = *std::move(pairs);
-  DAYMARK_CHECK(beacon::run_delay_relay(options));
-  return Exit::success;
+void add_mesh_options(CLI::App& command, MeshArguments& arguments) {
+  CLI::Option* charter =
+      command.add_option("--charter", arguments.charter,
+                         "Charter file that lists the beacons with their keys and locations");
+  CLI::Option* peers = command.add_option(
+      "--peer", arguments.peers,
+      "Another beacon in the charter to measure round trips to, as NAME=HOST:PORT");
+  CLI::Option* file = command.add_option("--mesh", arguments.file,
+                                         "Write the receipts from the peers to this file");
+  command.add_option("--mesh-every", arguments.every, "Interval between measurements of the peers")
+      ->capture_default_str();
+  file->needs(charter)->needs(peers);
+  peers->needs(file);
+  charter->needs(file);
 }
 
 }  // namespace
@@ -122,16 +188,6 @@ void define_service_beacon(CLI::App& command, Session& session) {
   add_mesh_options(command, options->mesh);
   command.footer("Example: daymark service beacon --key b1.key --location 1.35,103.82");
   session.on_run(command, [options, &session] { return serve(*options, session); });
-}
-
-void define_simulate_distance(CLI::App& command, Session& session) {
-  auto pairs = std::make_shared<std::string>();
-  command
-      .add_option("pairs", *pairs,
-                  "JSON file with a list of objects that have the fields listen, target and rtt_ms")
-      ->required();
-  command.footer("Example: daymark simulate distance pairs.json");
-  session.on_run(command, [pairs] { return relay(*pairs); });
 }
 
 }  // namespace daymark::cli

@@ -1,5 +1,4 @@
-// daymark service quota and daymark allocation use: run the cluster quota service, and select one
-// for this machine.
+// daymark service quota: runs the cluster quota service.
 #include <filesystem>
 
 #include "common/commands.h"
@@ -40,20 +39,6 @@ Outcome<Exit> serve_quota(cluster::QuotaServerOptions options, const Session& se
   return Exit::success;
 }
 
-Outcome<Exit> use_quota_service(cluster::QuotaSettings settings, const Session& session) {
-  if (settings.address == "none") {
-    DAYMARK_CHECK(cluster::clear_quota_settings(home_folder()));
-    session.print({{"register", nullptr}},
-                  "the gates on this machine now use no cluster quota service");
-    return Exit::success;
-  }
-  DAYMARK_TRY(settings, cluster::select_quota_service(home_folder(), settings));
-  session.print(
-      {{"register", settings.address}},
-      "the gates on this machine now use the cluster quota service at " + settings.address);
-  return Exit::success;
-}
-
 }  // namespace
 
 void define_service_quota(CLI::App& command, Session& session) {
@@ -88,25 +73,6 @@ void define_service_quota(CLI::App& command, Session& session) {
       "Then run `daymark allocation use SOCKET-OR-URL` on each host, so that its gates query the "
       "service.");
   session.on_run(command, [options, &session] { return serve_quota(*options, session); });
-}
-
-void define_allocation_use(CLI::App& command, Session& session) {
-  auto settings = std::make_shared<cluster::QuotaSettings>();
-  command
-      .add_option("register", settings->address,
-                  "Socket path or URL of the quota service, or 'none'")
-      ->required();
-  command.add_option("--credential", settings->credential_file,
-                     "Credential file that the quota service created for hosts (mode 0600)");
-  command.add_option("--tls-ca", settings->trust.ca_file,
-                     "File of CA certificates to trust for HTTPS");
-  command.add_option(
-      "--tls-pin", settings->trust.pin,
-      "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet pin`");
-  command.add_flag("--insecure-cleartext", settings->insecure_cleartext,
-                   "Allow sending the credential to another machine without TLS");
-  command.footer("Example: daymark allocation use https://head:7443 --credential node7.credential");
-  session.on_run(command, [settings, &session] { return use_quota_service(*settings, session); });
 }
 
 }  // namespace daymark::cli

@@ -11,7 +11,6 @@
 #include "gpu/table.h"
 #include "status/gpu_view.h"
 #include "status/phrases.h"
-#include "status/problems.h"
 #include "status/text.h"
 #include <fmt/format.h>
 

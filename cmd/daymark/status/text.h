@@ -1,6 +1,8 @@
-// The text that `daymark status` and `daymark gpu why` print about one GPU.
+// The text that `daymark status`, `daymark doctor` and `daymark gpu why` print about a GPU and
+// about the problems that the health checks find.
 #pragma once
 
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -10,6 +12,7 @@
 #include "daymark/agent/agent.h"
 #include "daymark/base/error_table.h"
 #include "daymark/node/health/facts.h"
+#include "daymark/node/health/problem.h"
 
 namespace daymark::cli {
 
@@ -49,5 +52,12 @@ struct Restrictions {
 /// The ways in which the restrictions can end, one sentence each.
 [[nodiscard]] std::vector<std::string> remedies_of(const Restrictions& gpu, Language language);
 [[nodiscard]] std::string remedy_lines(const Restrictions& gpu, Language language);
+
+/// An array of {"check", "subject", "text", "fix"}, in English.
+[[nodiscard]] nlohmann::ordered_json problems_json(std::span<const health::Problem> problems);
+
+/// For each problem, an empty line, a line that describes it and a line with its fix.
+[[nodiscard]] std::string problems_text(std::span<const health::Problem> problems,
+                                        Language language);
 
 }  // namespace daymark::cli

@@ -1,13 +1,12 @@
-#include "up/report.h"
-
+// The summary that `daymark up` prints once everything is running.
 #include <algorithm>
 #include <set>
 
+#include "common/chip_peak.h"
 #include "common/home.h"
 #include "common/localised.h"
 #include "console/console.h"
-#include "up/gpus.h"
-#include "up/phrases.h"
+#include "up/up.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -18,6 +17,7 @@
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/node/installation/enforcement.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/gpus/gpu_update.h"
 #include "daymark/node/installation/production/local_roles.h"
 #include "daymark/order/charter_arithmetic.h"
@@ -25,6 +25,54 @@
 namespace daymark::cli {
 
 namespace {
+
+using installation::GovernedChip;
+
+std::string simulation_notice(const installation::Started& started, Language language) {
+  if (std::ranges::none_of(started.settings.chips, &GovernedChip::is_simulated)) return {};
+  if (installation::is_simulated_by_choice(started.settings)) {
+    return started.survey.cards.empty()
+               ? ""
+               : up_phrase::real_gpus_ignored.format(language, started.survey.cards.size());
+  }
+  return started.survey.is_empty() ? up_phrase::simulating_without_gpus.format(language)
+                                   : up_phrase::simulating_until_driver.format(language);
+}
+
+std::string adoption_notice(const UpReport& report) {
+  if (!report.started.has_adopted) return {};
+  std::vector<std::string> names;
+  names.reserve(report.started.settings.former_chips.size());
+  for (const GovernedChip& chip : report.started.settings.former_chips)
+    names.push_back(installation::host_name() + "/" + chip.name);
+  return up_phrase::real_gpus_adopted.format(report.language, report.directory.part("chips"),
+                                             fmt::to_string(fmt::join(names, " ")));
+}
+
+std::string extra_entries_notice(const UpReport& report) {
+  std::vector<std::string> names;
+  for (const GovernedChip& chip : report.started.settings.chips) {
+    if (chip.part_of.empty() || installation::is_retired(report.directory, chip.name)) continue;
+    names.push_back(installation::host_name() + "/" + chip.name);
+  }
+  if (names.empty()) return {};
+  return up_phrase::extra_entries.format(report.language, fmt::to_string(fmt::join(names, " ")));
+}
+
+/// Whole lines about simulated, missing and unreachable GPUs, and about extra entries of a card.
+std::string gpu_notices(const UpReport& report) {
+  const installation::Started& started = report.started;
+  std::string out = simulation_notice(started, report.language);
+  if (installation::is_gpu_host(started.settings) && started.settings.chips.empty()) {
+    out += up_phrase::waiting_for_gpus.format(report.language);
+  }
+  for (const Failure& why : started.survey.problems) {
+    out += up_phrase::gpu_problem.format(report.language, sanitise(describe(why, report.language)));
+  }
+  const Outcome<GpuPeaks> peaks = GpuPeaks::load(report.directory);
+  if (peaks) out += peaks->notices(started.settings.chips, report.language);
+  return out + adoption_notice(report) + extra_entries_notice(report);
+}
 
 bool is_running_service(const UpReport& report, std::string_view name) {
   return std::ranges::find(report.started.services, name) != report.started.services.end();

@@ -1,5 +1,8 @@
 // daymark up and daymark down: start and stop all of Daymark on this machine.
+#include "up/up.h"
+
 #include <filesystem>
+#include <functional>
 #include <sstream>
 #include <thread>
 
@@ -11,30 +14,35 @@
 #include "common/localised.h"
 #include "common/stop_flag.h"
 #include "console/console.h"
-#include "fleet/handover.h"
-#include "up/gpus.h"
-#include "up/phrases.h"
-#include "up/report.h"
 #include <unistd.h>
 
+#include "daymark/authority/client/charter_history.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
+#include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
+#include "daymark/node/exporter_driver.h"
 #include "daymark/node/installation/background.h"
+#include "daymark/node/installation/context.h"
+#include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/first_start.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
+#include "daymark/node/installation/gpus/gpu_update.h"
 #include "daymark/node/installation/host_options.h"
 #include "daymark/node/installation/invitations.h"
 #include "daymark/node/installation/lifecycle.h"
+#include "daymark/node/installation/production/handover.h"
 #include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/production/metering_fleet.h"
 #include "daymark/node/installation/service_detection.h"
+#include "daymark/node/installation/trust.h"
 #include "daymark/order/charter/owner_profile.h"
 #include "daymark/order/charter_arithmetic.h"
 #include "daymark/os/proc_fs.h"
@@ -43,6 +51,25 @@
 namespace daymark::cli {
 
 namespace {
+
+/// Queries the vendors' libraries in child processes, and then the exporter at `exporter_url`, if
+/// there is one. The result owns everything that it uses.
+std::function<installation::GpuSurvey()> gpu_surveyor(const installation::Directory& directory,
+                                                      const std::string& exporter_url,
+                                                      const Session& session) {
+  const std::shared_ptr<Clock> clock = session.clock();
+  installation::GpuSources sources;
+  sources.language = session.language();
+  sources.open_vendors = [clock, root = directory.root()] {
+    return device::open_isolated_vendors(*clock, {.directory = root});
+  };
+  if (!exporter_url.empty()) {
+    sources.open_exporter = [clock, exporter_url] {
+      return node::open_exporter(node::fetch_page_of(exporter_url), *clock);
+    };
+  }
+  return [sources] { return installation::survey_gpus(sources); };
+}
 
 struct UpOptions {
   std::string directory;
@@ -154,6 +181,32 @@ Outcome<void> announce_start(const UpReport& report, std::uint32_t hosts, const 
   }
   session.print(document, text);
   return {};
+}
+
+Outcome<UnixMillis> witnessed_time(const installation::Directory& directory,
+                                   const installation::Context& context, ByteView in_force) {
+  DAYMARK_TRY(const authority::AuthorityClient server,
+              client_without_login(
+                  {context.authority, context.credential, installation::trust_of(context)}));
+  DAYMARK_TRY(const std::vector<Byte> first,
+              read_file(directory.charter(), order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(in_force), "charter"));
+  return client::fetch_witnessed_time(server, first, charter);
+}
+
+/// Deletes the keys that an amendment has replaced, once it has taken effect.
+Outcome<void> delete_handed_over(const installation::Directory& directory,
+                                 const installation::Context& context, Clock& clock,
+                                 installation::HandoverWait& wait) {
+  const auto fetch = [&]() -> Outcome<installation::CharterInForce> {
+    const authority::AuthorityClient server(context.authority,
+                                            {{}, installation::trust_of(context)});
+    installation::CharterInForce out;
+    DAYMARK_TRY(out.encoded, server.charter());
+    if (const auto time = witnessed_time(directory, context, out.encoded)) out.witnessed_at = *time;
+    return out;
+  };
+  return installation::finish_handover(directory, fetch, clock, wait);
 }
 
 /// Runs the installation until it is stopped.
@@ -354,7 +407,7 @@ void define_up(CLI::App& command, Session& session) {
   command.add_flag("--detach", options->detach, "Run in the background until `daymark down`");
   command.add_flag("--no-browser", options->no_browser, "Do not open the web console");
   command.footer("Example: daymark up");
-  command.callback([options, command, &session] {
+  command.callback([options, &command, &session] {
     if (!command.get_subcommands().empty()) return;
     options->setup.language = session.language();
     options->setup.is_service =

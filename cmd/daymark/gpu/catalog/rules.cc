@@ -4,7 +4,6 @@
 #include "common/answer_printer.h"
 #include "common/commands.h"
 #include "common/data_files.h"
-#include "gpu/catalog/phrases.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"

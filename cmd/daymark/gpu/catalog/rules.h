@@ -6,11 +6,17 @@
 #include <vector>
 
 #include "common/session.h"
-#include "gpu/catalog/phrases.h"
 
+#include "daymark/base/phrase.h"
 #include "daymark/catalog/rules.h"
 
 namespace daymark::cli {
+
+namespace catalog_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "gpu/catalog/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace catalog_phrase
 
 /// Adds --rules FILE, which defaults to the built-in table. `file` must outlive the command.
 void add_rules_option(CLI::App& command, std::string& file);

@@ -1,4 +1,5 @@
-// daymark allocation log and daymark verify pods: export the quota service's log, and verify it.
+// daymark allocation log and daymark verify allocations: exports the quota service's log, and
+// verifies it.
 #include "common/commands.h"
 #include "common/home.h"
 #include <fmt/format.h>

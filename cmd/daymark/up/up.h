@@ -1,4 +1,5 @@
-// The summary that `daymark up` prints once everything is running.
+// What `daymark up` shares with its summary and with the `daymark fleet` commands that change an
+// installation.
 #pragma once
 
 #include <string>
@@ -6,12 +7,23 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/error_table.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/units.h"
 #include "daymark/node/installation/lifecycle.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::cli {
 
+namespace up_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "up/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace up_phrase
+
+/// The most machines that one join token admits.
+inline constexpr unsigned machines_max = 100'000;
+
+/// The input of the summary that `daymark up` prints once everything is running.
 struct UpReport {
   const installation::Directory& directory;
   const installation::Started& started;
