@@ -3,8 +3,10 @@
 #include <array>
 
 #include "common/arguments.h"
+#include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/text_table.h"
@@ -176,28 +178,27 @@ Outcome<Exit> use_quota_service(cluster::QuotaSettings settings, const Session& 
   return Exit::success;
 }
 
+void add_job_option(CLI::App& command, std::string& job) {
+  add_required(command, "--job", job, "Job name that was given to `daymark allocation open`");
+}
+
 }  // namespace
 
 void define_allocation_open(CLI::App& command, Session& session) {
   auto options = std::make_shared<AllocationOptions>();
-  command
-      .add_option("--job", options->request.job,
-                  "The scheduler's name for the job, for example slurm:12")
-      ->required();
-  command
-      .add_option("--job-size", options->request.chips,
-                  "Number of GPUs that the job uses across all hosts")
-      ->required()
+  add_required(command, "--job", options->request.job,
+               "The scheduler's name for the job, for example slurm:12");
+  add_required(command, "--job-size", options->request.chips,
+               "Number of GPUs that the job uses across all hosts")
       ->check(CLI::Range(1U, cluster::chips_max));
   command.add_option("--gpus", options->here,
                      "Number of the job's GPUs on this machine, which sign the request (default: "
                      "all of them, up to --job-size)");
-  command.add_option("--for", options->life, "How long the allocation lasts unless it is renewed")
-      ->capture_default_str();
+  add_with_default(command, "--for", options->life,
+                   "How long the allocation lasts unless it is renewed");
   command.footer(
       "Example: daymark allocation open --job slurm:12 --job-size 16 --gpus 8\nEvery host of a job "
-      "can run "
-      "the same command, and they share one allocation.\n"
+      "can run the same command, and they share one allocation.\n"
       "Exits with status 0 if the job may start, or 1 if it was refused.");
   session.on_run(command, [options, &session] { return open_allocation(*options, session); });
 }
@@ -205,18 +206,15 @@ void define_allocation_open(CLI::App& command, Session& session) {
 void define_allocation_renew(CLI::App& command, Session& session) {
   auto job = std::make_shared<std::string>();
   auto life = std::make_shared<std::string>("24h");
-  command.add_option("--job", *job, "Job name that was given to `daymark allocation open`")
-      ->required();
-  command.add_option("--for", *life, "New duration of the allocation, counted from now")
-      ->capture_default_str();
+  add_job_option(command, *job);
+  add_with_default(command, "--for", *life, "New duration of the allocation, counted from now");
   command.footer("Example: daymark allocation renew --job slurm:12 --for 2d");
   session.on_run(command, [job, life, &session] { return renew_allocation(*job, *life, session); });
 }
 
 void define_allocation_close(CLI::App& command, Session& session) {
   auto job = std::make_shared<std::string>();
-  command.add_option("--job", *job, "Job name that was given to `daymark allocation open`")
-      ->required();
+  add_job_option(command, *job);
   command.footer("Example: daymark allocation close --job slurm:12");
   session.on_run(command, [job, &session] { return close_allocation(*job, session); });
 }
@@ -228,36 +226,27 @@ void define_allocation_list(CLI::App& command, Session& session) {
 
 void define_allocation_show(CLI::App& command, Session& session) {
   auto job = std::make_shared<std::string>();
-  command.add_option("--job", *job, "Job name that was given to `daymark allocation open`")
-      ->required();
+  add_job_option(command, *job);
   command.footer("Example: daymark allocation show --job slurm:12");
   session.on_run(command, [job, &session] { return list_allocations(*job, session); });
 }
 
 void define_allocation_ranks(CLI::App& command, Session& session) {
   auto socket = std::make_shared<std::string>("/run/daymark-ranks/socket");
-  command
-      .add_option("--socket", *socket,
-                  "Path of the socket that the plugin connects to. All users may connect")
-      ->envname("DAYMARK_RANKS")
-      ->capture_default_str();
+  add_with_default(command, "--socket", *socket,
+                   "Path of the socket that the plugin connects to. All users may connect")
+      ->envname("DAYMARK_RANKS");
   command.footer("Example: daymark allocation ranks --socket /run/daymark-ranks/socket");
   session.on_run(command, [socket, &session] { return count_ranks(*socket, session); });
 }
 
 void define_allocation_use(CLI::App& command, Session& session) {
   auto settings = std::make_shared<cluster::QuotaSettings>();
-  command
-      .add_option("register", settings->address,
-                  "Socket path or URL of the quota service, or 'none'")
-      ->required();
+  add_required(command, "register", settings->address,
+               "Socket path or URL of the quota service, or 'none'");
   command.add_option("--credential", settings->credential_file,
                      "Credential file that the quota service created for hosts (mode 0600)");
-  command.add_option("--tls-ca", settings->trust.ca_file,
-                     "File of CA certificates to trust for HTTPS");
-  command.add_option(
-      "--tls-pin", settings->trust.pin,
-      "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet pin`");
+  add_trust_options(command, settings->trust, false);
   command.add_flag("--insecure-cleartext", settings->insecure_cleartext,
                    "Allow sending the credential to another machine without TLS");
   command.footer("Example: daymark allocation use https://head:7443 --credential node7.credential");

@@ -2,6 +2,7 @@
 // verifies it.
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -15,13 +16,13 @@ namespace daymark::cli {
 
 namespace {
 
-struct PodLogOptions {
+struct AllocationLogOptions {
   std::string directory;
   std::string out;
   bool names = false;
 };
 
-Outcome<Exit> write_log_record(PodLogOptions options, const Session& session) {
+Outcome<Exit> write_log_record(AllocationLogOptions options, const Session& session) {
   if (options.directory.empty())
     options.directory = cluster::default_service_directory(home_folder());
   DAYMARK_TRY(const cluster::Record record, cluster::export_pods(options.directory, options.names));
@@ -34,21 +35,21 @@ Outcome<Exit> write_log_record(PodLogOptions options, const Session& session) {
   return Exit::success;
 }
 
-struct VerifyPodsOptions {
+struct VerifyAllocationsOptions {
   std::string file;
   std::string before;
   std::string signer;
   std::uint32_t cluster = 0;
 };
 
-/// What the reader knows from other sources than the record.
-struct TrustedPodInputs {
+/// The inputs that the verifier trusts, which do not come from the record itself.
+struct TrustedAllocationInputs {
   std::optional<crypto::PublicKey> signer;
   std::optional<cluster::Record> before;
 };
 
-Outcome<TrustedPodInputs> read_known(const VerifyPodsOptions& options) {
-  TrustedPodInputs out;
+Outcome<TrustedAllocationInputs> read_trusted_inputs(const VerifyAllocationsOptions& options) {
+  TrustedAllocationInputs out;
   if (!options.signer.empty()) {
     DAYMARK_TRY(const crypto::PublicKeys keys, crypto::read_public_keys(options.signer));
     out.signer = keys.sign;
@@ -60,17 +61,18 @@ Outcome<TrustedPodInputs> read_known(const VerifyPodsOptions& options) {
   return out;
 }
 
-Result<cluster::Verification> verify_pod_record(ByteView file, std::uint32_t cluster,
-                                                const TrustedPodInputs& known) {
+Result<cluster::Verification> verify_allocation_record(ByteView file, std::uint32_t cluster,
+                                                       const TrustedAllocationInputs& known) {
   DAYMARK_TRY(const cluster::Record record, cluster::parse_record(file));
   return cluster::judge(record, {cluster, known.before ? &*known.before : nullptr,
                                  known.signer ? &*known.signer : nullptr});
 }
 
-Outcome<Exit> verify_pods(const VerifyPodsOptions& options, const Session& session) {
+Outcome<Exit> verify_allocations(const VerifyAllocationsOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> file, read_file(options.file, cluster::record_size_max));
-  DAYMARK_TRY(const TrustedPodInputs known, read_known(options));
-  const Result<cluster::Verification> verified = verify_pod_record(file, options.cluster, known);
+  DAYMARK_TRY(const TrustedAllocationInputs known, read_trusted_inputs(options));
+  const Result<cluster::Verification> verified =
+      verify_allocation_record(file, options.cluster, known);
   if (!verified) {
     session.print(
         {{"result", "refused"}, {"reason", error_json(verified.error().code, session.language())}},
@@ -96,21 +98,19 @@ Outcome<Exit> verify_pods(const VerifyPodsOptions& options, const Session& sessi
 }  // namespace
 
 void define_allocation_log(CLI::App& command, Session& session) {
-  auto options = std::make_shared<PodLogOptions>();
-  command.add_option(
-      "--data-dir", options->directory,
-      "The quota service's directory, as given to `daymark service quota`. The service "
-      "can keep running");
-  command.add_option("--out", options->out, "Record file to write")->required();
+  auto options = std::make_shared<AllocationLogOptions>();
+  command.add_option("--data-dir", options->directory,
+                     "The quota service's directory, as given to `daymark service quota`. The "
+                     "service can keep running");
+  add_required(command, "--out", options->out, "Record file to write");
   command.add_flag("--names", options->names, "Include job names in the record");
-  command.footer("Example: daymark allocation log --out site.pods");
+  command.footer("Example: daymark allocation log --out site.allocations");
   session.on_run(command, [options, &session] { return write_log_record(*options, session); });
 }
 
 void define_verify_allocations(CLI::App& command, Session& session) {
-  auto options = std::make_shared<VerifyPodsOptions>();
-  command.add_option("file", options->file, "Record file from `daymark allocation log`")
-      ->required();
+  auto options = std::make_shared<VerifyAllocationsOptions>();
+  add_required(command, "file", options->file, "Record file from `daymark allocation log`");
   command.add_option(
       "--signer", options->signer,
       "Public key of the quota service that you trust (register.pub in its directory)");
@@ -120,8 +120,8 @@ void define_verify_allocations(CLI::App& command, Session& session) {
   command.add_option("--before", options->before,
                      "Earlier record from the same quota service, which this record must extend");
   command.footer(
-      "Example: daymark verify allocations site.pods --cluster 384 --signer register.pub");
-  session.on_run(command, [options, &session] { return verify_pods(*options, session); });
+      "Example: daymark verify allocations site.allocations --cluster 384 --signer register.pub");
+  session.on_run(command, [options, &session] { return verify_allocations(*options, session); });
 }
 
 }  // namespace daymark::cli

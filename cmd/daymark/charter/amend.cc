@@ -4,6 +4,7 @@
 #include "common/amending.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 
@@ -19,6 +20,13 @@ namespace daymark::cli {
 
 namespace {
 
+/// The option that makes a kind of change. Most have the name of the kind.
+std::string option_of_change(std::string_view kind) {
+  if (kind == "sunset") return "--end-date";
+  if (kind == "trial") return "--mark-trial";
+  return kind == "key" ? "--party-key" : fmt::format("--{}", kind);
+}
+
 struct AmendOptions {
   std::string out;
   std::string from;
@@ -32,7 +40,7 @@ struct AmendOptions {
 Outcome<std::vector<Byte>> current_charter(const AmendOptions& options) {
   const bool both = !options.from.empty() && !options.authority.url.empty();
   if (both)
-    return refuse(errc::usage_wrong, "--from", "Use either --from or --authority, not both.");
+    return refuse(errc::usage_wrong, "--charter", "Use either --charter or --authority, not both.");
   return load_charter(options.from, options.authority);
 }
 
@@ -41,8 +49,12 @@ Outcome<std::vector<Byte>> amended(const order::Charter& current, const AmendOpt
   DAYMARK_TRY(order::CharterSpec spec, order::next_revision(current));
   const auto kinds = order::change_kinds();
   for (std::size_t i = 0; i < kinds.size(); ++i) {
-    for (const std::string& value : options.values[i])
-      DAYMARK_CHECK(order::change(spec, {kinds[i].name, value}, keys));
+    for (const std::string& value : options.values[i]) {
+      Outcome<void> changed = order::change(spec, {kinds[i].name, value}, keys);
+      if (!changed && changed.error().subject == fmt::format("--{}", kinds[i].name))
+        changed.error().subject = option_of_change(kinds[i].name);
+      DAYMARK_CHECK(changed);
+    }
   }
   crypto::SystemRandom random;
   return order::charter_new(spec, random);
@@ -128,33 +140,26 @@ void define_charter_amend(CLI::App& command, Session& session) {
   auto options = std::make_shared<AmendOptions>();
   const auto kinds = order::change_kinds();
   options->values.resize(kinds.size());
-  command
-      .add_option("file", options->out,
-                  "Charter file to write. An existing file is kept as a numbered copy")
-      ->required();
+  add_required(command, "file", options->out,
+               "Charter file to write. An existing file is kept as a numbered copy");
   CLI::Option* from = command.add_option("--charter", options->from, "File of the current charter");
-  CLI::Option* submit = command
-                            .add_flag("--submit", options->submit,
-                                      "Also sign the amendment, and submit it or propose it to "
-                                      "the other parties")
-                            ->excludes(from);
-  command
-      .add_option("--sign-with", options->signing_keys,
-                  std::string("A party's key to sign with (default: the keys in the local "
-                              "installation): ") +
-                      signer_help)
-      ->allow_extra_args(false)
+  CLI::Option* submit =
+      command
+          .add_flag("--submit", options->submit,
+                    "Also sign the amendment, and submit it or propose it to the other parties")
+          ->excludes(from);
+  add_repeatable(
+      command, "--sign-with", options->signing_keys,
+      std::string("A party's key to sign with (default: the keys in the local installation): ") +
+          signer_help)
       ->needs(submit);
-  add_end_fence_option(command, options->ends_fence);
-  command.get_option("--end-fence")->needs(submit);
+  add_end_fence_option(command, options->ends_fence)->needs(submit);
   add_authority_options(
       command, options->authority,
       "URL of the authority to fetch the current charter from, instead of --charter");
   for (std::size_t i = 0; i < kinds.size(); ++i) {
-    const std::string_view alias = kinds[i].name == "sunset" ? "--end-date," : "";
     command
-        .add_option(fmt::format("{}--{}", alias, kinds[i].name), options->values[i],
-                    std::string(kinds[i].help))
+        .add_option(option_of_change(kinds[i].name), options->values[i], std::string(kinds[i].help))
         ->type_name(std::string(kinds[i].value))
         ->expected(1)
         ->take_all();
@@ -168,12 +173,7 @@ void define_charter_amend(CLI::App& command, Session& session) {
 
 void define_charter_upgrade(CLI::App& command, Session& session) {
   auto options = std::make_shared<UpgradeOptions>();
-  command
-      .add_option("--key", options->keys,
-                  std::string("A party's key to sign with (default: the keys in the local "
-                              "installation): ") +
-                      signer_help)
-      ->allow_extra_args(false);
+  add_party_keys_option(command, options->keys)->allow_extra_args(false);
   add_authority_options(command, options->authority);
   command.footer(
       "Example: daymark charter upgrade --key owner.key\n"
@@ -185,21 +185,18 @@ void define_charter_upgrade(CLI::App& command, Session& session) {
 void define_charter_replace_key(CLI::App& command, Session& session) {
   auto change = std::make_shared<KeyChange>();
   change->keeps_spare = true;
-  command.add_option("party", change->party, "Name of the party, such as owner")->required();
-  command
-      .add_option("public-key", change->key,
-                  "The party's new public key file. If only its spare key is lost, give its "
-                  "present one")
-      ->required();
+  add_required(command, "party", change->party, "Name of the party, such as owner");
+  add_required(
+      command, "public-key", change->key,
+      "The party's new public key file. If only its spare key is lost, give its present one");
   command.add_option("--spare", change->spare,
                      "Public key file of a new spare key (default: keep the present spare key)");
   add_key_change_options(command, *change);
   command.footer(
       "Example: daymark charter replace-key owner new/owner.pub --key owner-spare.key\n"
       "If a witness, mirror or beacon lost its key, let a new one join and run `daymark fleet "
-      "admit NEW "
-      "--replace OLD`. Restore a lost log key from a backup, because the amendment that replaces "
-      "it must itself be logged.");
+      "admit NEW --replace OLD`. Restore a lost log key from a backup, because the amendment that "
+      "replaces it must itself be logged.");
   session.on_run(command, [change, &session] { return change_party_keys(*change, session); });
 }
 

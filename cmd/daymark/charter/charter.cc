@@ -4,6 +4,7 @@
 #include "common/amending.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
 
@@ -80,7 +81,7 @@ Outcome<std::vector<Byte>> charter_to_prove_from(const CharterExportOptions& opt
   if (!options.from.empty()) return read_file(options.from, order::charter_size_max);
   DAYMARK_TRY(const auto home, home_context());
   if (home) return read_file(home->charter, order::charter_size_max);
-  return refuse(errc::usage_wrong, "--from",
+  return refuse(errc::usage_wrong, "--charter",
                 "Specify an earlier charter of this fleet that you trust. There is no installation "
                 "in " +
                     home_folder());
@@ -145,12 +146,10 @@ Outcome<Exit> export_charter(const CharterExportOptions& options, const Session&
 void define_charter_new(CLI::App& command, Session& session) {
   auto spec = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>("fleet.charter");
-  command.add_option("spec", *spec, "JSON description of the charter (see docs/spec/charter.md)")
-      ->required();
-  command
-      .add_option("--out", *out,
-                  "Charter file to write. An existing file is kept as a numbered copy")
-      ->capture_default_str();
+  add_required(command, "spec", *spec,
+               "JSON description of the charter (see docs/spec/charter.md)");
+  add_with_default(command, "--out", *out,
+                   "Charter file to write. An existing file is kept as a numbered copy");
   auto owner_controlled = std::make_shared<bool>();
   add_profile_option(command, *owner_controlled);
   command.footer("Example: daymark charter new fleet.json --out fleet.charter");
@@ -159,19 +158,28 @@ void define_charter_new(CLI::App& command, Session& session) {
   });
 }
 
+void define_charter_show(CLI::App& command, Session& session) {
+  auto file = std::make_shared<std::string>();
+  add_required(command, "charter", *file, "Charter file");
+  command.footer("Example: daymark charter show fleet.charter");
+  session.on_run(command, [file, &session] { return show_charter(*file, session); });
+}
+
+void define_charter_check(CLI::App& command, Session& session) {
+  auto file = std::make_shared<std::string>();
+  add_required(command, "charter", *file, "Charter file");
+  command.footer("Example: daymark charter check fleet.charter");
+  session.on_run(command, [file, &session] { return check_charter(*file, session); });
+}
+
 void define_charter_export(CLI::App& command, Session& session) {
   auto options = std::make_shared<CharterExportOptions>();
-  command
-      .add_option("file", options->out,
-                  "Charter file to write. An existing file is kept as a numbered copy")
-      ->required();
+  add_required(command, "file", options->out,
+               "Charter file to write. An existing file is kept as a numbered copy");
   command.add_option("--charter", options->from,
                      "An earlier charter that you trust (default: the local installation's)");
-  command
-      .add_option(
-          "--key", options->keys,
-          std::string("A party's key to log in with, on a machine that has no credential: ") +
-              signer_help)
+  add_key_option(command, options->keys,
+                 "A party's key to log in with, on a machine that has no credential")
       ->allow_extra_args(false);
   add_authority_options(command, options->authority);
   command.footer("Example: daymark charter export fleet.charter");

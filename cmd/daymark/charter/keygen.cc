@@ -1,7 +1,8 @@
-// daymark keygen: a party's, witness's, beacon's or log's key pair.
+// daymark charter keygen: creates the key pair of a party, witness, beacon or log.
 #include <filesystem>
 
 #include "common/commands.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -49,7 +50,7 @@ Outcome<Exit> keygen_on_token(const KeygenOptions& options, const Session& sessi
 Outcome<void> check_spare(const KeygenOptions& options) {
   if (!crypto::is_name(options.name) || !crypto::is_name(options.name + "-spare")) {
     return refuse(errc::usage_wrong, options.name,
-                  "With --spare, a name has 1 to 26 characters from a-z, 0-9, '.' and '-'.");
+                  "With --with-spare, a name has 1 to 26 characters from a-z, 0-9, '.' and '-'.");
   }
   const std::string file = options.folder + "/" + options.name + "-spare.key";
   std::error_code none;
@@ -88,12 +89,9 @@ Outcome<Exit> keygen(const KeygenOptions& options, const Session& session) {
 
 void define_charter_keygen(CLI::App& command, Session& session) {
   auto options = std::make_shared<KeygenOptions>();
-  command
-      .add_option("name", options->name,
-                  "Name of the key: 1 to 32 characters from a-z, 0-9, '.' and '-'")
-      ->required();
-  command.add_option("--out", options->folder, "Directory to write the key files to")
-      ->capture_default_str();
+  add_required(command, "name", options->name,
+               "Name of the key: 1 to 32 characters from a-z, 0-9, '.' and '-'");
+  add_with_default(command, "--out", options->folder, "Directory to write the key files to");
   CLI::Option* token = command.add_option(
       "--token", options->token,
       "pkcs11: URI of an existing signing key in an HSM. Only the decryption key is then created");

@@ -89,12 +89,12 @@ std::string lines_of_findings(const std::vector<order::CharterFinding>& findings
 
 }  // namespace
 
-CharterReport::CharterReport(const order::Charter& judged, std::optional<UnixMillis> since)
-    : charter(judged),
+CharterReport::CharterReport(const order::Charter& checked, std::optional<UnixMillis> since)
+    : charter(checked),
       from(since),
-      judgement(order::judge_charter(judged, since)),
-      refused(!judgement.findings.empty() && !judged.trial) {
-  for (order::CharterFinding& finding : order::check_new_charter(judged))
+      judgement(order::judge_charter(checked, since)),
+      refused(!judgement.findings.empty() && !checked.trial) {
+  for (order::CharterFinding& finding : order::check_new_charter(checked))
     judgement.findings.push_back(std::move(finding));
 }
 

@@ -19,7 +19,7 @@ struct CharterReport {
   /// True if the charter must not be used or, after check_as_new, must not be made.
   bool refused = false;
 
-  CharterReport(const order::Charter& judged, std::optional<UnixMillis> since);
+  CharterReport(const order::Charter& checked, std::optional<UnixMillis> since);
 
   /// Also refuses the charter for the rules of new charters. `current` is the charter that it
   /// amends, or null.

@@ -48,10 +48,11 @@ Outcome<void> guard_edition(const authority::AuthorityClient& server, order::Edi
 
 }  // namespace
 
-void add_end_fence_option(CLI::App& command, bool& ends) {
-  command.add_flag("--end-fence", ends,
-                   "End any geofence that the amendment would break, instead of refusing the "
-                   "amendment");
+CLI::Option* add_end_fence_option(CLI::App& command, bool& ends) {
+  return command.add_flag(
+      "--end-fence", ends,
+      "End any geofence that the amendment would break, instead of refusing the "
+      "amendment");
 }
 
 Outcome<void> guard_geofences(const authority::AuthorityClient& server, ByteView next,
@@ -154,12 +155,7 @@ Outcome<std::string> save_next_charter(const std::string& file, ByteView next,
 }
 
 void add_key_change_options(CLI::App& command, KeyChange& change) {
-  command
-      .add_option("--key", change.signing_keys,
-                  std::string("A party's present or spare key to sign with (default: the keys in "
-                              "the local installation): ") +
-                      signer_help)
-      ->allow_extra_args(false);
+  add_party_keys_option(command, change.signing_keys)->allow_extra_args(false);
   add_authority_options(command, change.authority);
 }
 

@@ -16,12 +16,12 @@ namespace daymark::cli {
 
 struct GeofenceChoice {
   bool ends = false;  ///< --end-fence
-  /// Nothing is signed yet, so an authority that cannot be asked only causes a warning.
+  /// Nothing is signed yet, so an authority that cannot be reached only causes a warning.
   bool is_draft = false;
-  std::string home = home_folder();  ///< The installation whose terms and rules count, if any.
+  std::string home = home_folder();  ///< The installation whose terms and rules apply, if any.
 };
 
-void add_end_fence_option(CLI::App& command, bool& ends);
+CLI::Option* add_end_fence_option(CLI::App& command, bool& ends);
 
 /// Refuses an amendment to `next` that breaks a geofence, unless the user ends it (PROTOCOL §14.6).
 /// It also refuses a new edition that some governor does not know.

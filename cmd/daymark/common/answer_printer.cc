@@ -14,11 +14,6 @@ std::string with_fleet_warning(const std::string& summary, const InventoryReport
 
 }  // namespace
 
-void add_svg_option(CLI::App& command, std::string& file) {
-  command.add_option("--svg", file, "Also write a chart of the result to this SVG file")
-      ->type_name("FILE");
-}
-
 Outcome<Exit> print_answer(const Outcome<impact::Estimate>& answer, const std::string& svg_file,
                            const Session& session, const InventoryReport& fleet) {
   if (!answer) {

@@ -4,19 +4,17 @@
 #include <string>
 
 #include "common/inventory_input.h"
+#include "common/options.h"
 #include "common/session.h"
 
 #include "daymark/model/impact/estimate.h"
 
 namespace daymark::cli {
 
-/// Adds --svg FILE; `file` must outlive the command.
-void add_svg_option(CLI::App& command, std::string& file);
-
 /// Writes the plot to `svg_file`, unless that is empty, then prints the answer as text or JSON.
 /// Returns Exit::success; a command that has a verdict sets its own exit status. Errors:
 /// errc::file_not_written and those of `answer`. errc::impact_value becomes errc::usage_wrong,
-/// because it names an option. `fleet` describes the file of --fleet, if there is one.
+/// because it names an option. `fleet` describes the file of --inventory, if there is one.
 [[nodiscard]] Outcome<Exit> print_answer(const Outcome<impact::Estimate>& answer,
                                          const std::string& svg_file, const Session& session,
                                          const InventoryReport& fleet = {});

@@ -20,7 +20,7 @@ constexpr const char* login_key_help =
     "A party's key to log in with, in place of a credential (default: that of `daymark login`)";
 
 struct LoginOptions {
-  std::vector<std::string> keys;  ///< Of --key, which some commands use for other kinds of key too.
+  std::vector<std::string> keys;  ///< The values of --key. They need not be keys of parties.
   bool is_only_for_login = false;
   std::string clock_file;
   std::string saved_key;
@@ -76,6 +76,16 @@ Outcome<authority::AuthorityClient> log_in_with_key(const authority::AuthorityCl
 
 }  // namespace
 
+void add_trust_options(CLI::App& command, net::TlsTrust& trust, bool reads_environment) {
+  command.add_option("--tls-ca", trust.ca_file, "File of CA certificates to trust for HTTPS")
+      ->envname(reads_environment ? "DAYMARK_TLS_CA" : "");
+  command
+      .add_option("--tls-pin", trust.pin,
+                  "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet "
+                  "pin`, or several separated by commas")
+      ->envname(reads_environment ? "DAYMARK_TLS_PIN" : "");
+}
+
 CLI::Option* add_authority_options(CLI::App& command, AuthorityAccess& access,
                                    const std::string& meaning) {
   access.command = &command;
@@ -83,17 +93,17 @@ CLI::Option* add_authority_options(CLI::App& command, AuthorityAccess& access,
       .add_option("--credential", access.credential_file,
                   "Credential file granted by the authority (mode 0600)")
       ->envname("DAYMARK_CREDENTIAL");
-  command
-      .add_option("--tls-ca", access.trust.ca_file, "File of CA certificates to trust for HTTPS")
-      ->envname("DAYMARK_TLS_CA");
-  command
-      .add_option("--tls-pin", access.trust.pin,
-                  "SHA-256 of the server's public key for HTTPS, as printed by `daymark fleet "
-                  "pin`, or several separated by commas")
-      ->envname("DAYMARK_TLS_PIN");
+  add_trust_options(command, access.trust, true);
   command.add_flag("--insecure-cleartext", access.insecure_cleartext,
                    "Allow sending the credential to another machine without TLS");
   return command.add_option("--authority", access.url, meaning);
+}
+
+void add_charter_source(CLI::App& command, std::string& file, AuthorityAccess& access) {
+  command.add_option("--charter", file, "Charter file");
+  add_authority_options(command, access,
+                        "URL of the authority to fetch the charter from, instead of --charter")
+      ->excludes("--charter");
 }
 
 CLI::Option* add_other_authority(CLI::App& command, AuthorityAccess& access,
@@ -155,7 +165,7 @@ Outcome<authority::AuthorityClient> client_of(const AuthorityAccess& access) {
   LoginOptions login = login_options_in(access.command);
   DAYMARK_TRY(const auto home, context_for(access));
   if (home) login.saved_key = home->key;
-  // A host's own credential reads little, so a key that was given for logging in replaces it.
+  // A host's credential has few read permissions, so a key given for logging in replaces it.
   const bool prefers_key = login.is_only_for_login && access.credential_file.empty();
   const bool has_key = !login.keys.empty() || !login.saved_key.empty();
   if (!has_key || (!server.access().bearer.empty() && !prefers_key)) return server;

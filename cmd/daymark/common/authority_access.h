@@ -15,9 +15,12 @@ struct AuthorityAccess {
   std::string credential_file;
   net::TlsTrust trust;
   bool insecure_cleartext = false;
-  /// Any command of the program. Through it, a login finds --key and --clock-file.
+  /// A login searches the command tree from here for the values of --key and --clock-file.
   const CLI::App* command = nullptr;
 };
+
+/// Adds --tls-ca and --tls-pin, with which a client verifies its server.
+void add_trust_options(CLI::App& command, net::TlsTrust& trust, bool reads_environment);
 
 /// Adds --authority, --credential, --tls-ca, --tls-pin and --insecure-cleartext. Returns
 /// --authority.
@@ -25,6 +28,9 @@ CLI::Option* add_authority_options(
     CLI::App& command, AuthorityAccess& access,
     const std::string& meaning =
         "URL of the authority (default: that of the installation or of `daymark login`)");
+
+/// Adds --charter, and the options of the authority as its alternative. See load_charter().
+void add_charter_source(CLI::App& command, std::string& file, AuthorityAccess& access);
 
 /// Adds --NAME, --NAME-credential, --NAME-tls-ca and --NAME-tls-pin for a second server. Returns
 /// --NAME.
@@ -37,9 +43,10 @@ CLI::Option* add_other_authority(CLI::App& command, AuthorityAccess& access,
 /// Adds --key to a command that connects to an authority and has no such option.
 void add_login_key(CLI::App& command);
 
-/// Fills in what the options leave open from the saved context. Without a URL, that is its address,
-/// trust and credential. The context's own URL gets only the trust. Errors: errc::usage_wrong if
-/// there is neither a URL nor a context, those of read_context.
+/// Fills in missing options from the context that `daymark up` or `daymark login` saved. Without a
+/// URL, it supplies the address, the TLS trust and the credential. If the URL is the saved one, it
+/// supplies only the TLS trust. Errors: errc::usage_wrong if there is neither a URL nor a context,
+/// those of read_context.
 [[nodiscard]] Outcome<AuthorityAccess> with_saved_context(AuthorityAccess access);
 
 /// A client that presents the credential, if there is one. Errors: those of with_saved_context and

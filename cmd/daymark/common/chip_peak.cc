@@ -104,7 +104,7 @@ Outcome<double> known_peak(const std::string& chip) {
   std::string there;
   for (const catalog::Chip& one : models.catalog().chips())
     there += one.bf16_tflops ? " " + one.id : "";
-  return refuse(errc::usage_wrong, "--chip",
+  return refuse(errc::usage_wrong, "--gpu-model",
                 chip + " is not in the catalogue with a known peak. Choose one of:" + there);
 }
 

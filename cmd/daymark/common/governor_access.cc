@@ -6,11 +6,14 @@
 
 namespace daymark::cli {
 
+CLI::Option* add_governor_socket(CLI::App& command, std::string& socket) {
+  return command.add_option("--governor", socket, "Path of the governor's socket");
+}
+
 CLI::Option* add_governor_options(CLI::App& command, GovernorAccess& access) {
-  CLI::Option* socket =
-      command.add_option("--governor", access.socket, "Path of the governor's socket");
+  CLI::Option* socket = add_governor_socket(command, access.socket);
   command
-      .add_option("--chip", access.chip,
+      .add_option("--gpu", access.chip,
                   "Name, serial number or chip ID prefix of a local GPU, instead of --governor")
       ->excludes(socket);
   return socket;
@@ -35,10 +38,7 @@ Outcome<std::string> socket_of(const GovernorAccess& access) {
     return refuse(errc::usage_wrong, home_folder(),
                   "This installation has no GPU. Run `daymark gpu readings` to check the driver.");
   }
-  std::string names;
-  for (const installation::ContextChip& chip : home->chips)
-    names += (names.empty() ? "" : ", ") + chip.name;
-  return refuse(errc::usage_wrong, "--chip", "Specify one of these GPUs: " + names);
+  return refuse(errc::usage_wrong, "--gpu", "Specify one of these GPUs: " + gpu_names(home->chips));
 }
 
 }  // namespace daymark::cli

@@ -1,4 +1,4 @@
-// The options of every command that talks to one chip's governor.
+// The options of every command that talks to one GPU's governor.
 #pragma once
 
 #include <string>
@@ -15,7 +15,10 @@ struct GovernorAccess {
   std::string chip;  ///< Name, serial number or chip ID prefix.
 };
 
-/// Adds --governor and --chip. Returns --governor.
+/// Adds --governor.
+CLI::Option* add_governor_socket(CLI::App& command, std::string& socket);
+
+/// Adds --governor and --gpu. Returns --governor.
 CLI::Option* add_governor_options(CLI::App& command, GovernorAccess& access);
 
 /// Returns the governor's socket. Without either option, the installation must have exactly one

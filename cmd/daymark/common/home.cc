@@ -30,9 +30,9 @@ std::string default_folder() {
 
 }  // namespace
 
-std::string home_folder(const std::string& asked) {
+std::string home_folder(const std::string& given) {
   std::error_code none;
-  const std::filesystem::path path = asked.empty() ? default_folder() : asked;
+  const std::filesystem::path path = given.empty() ? default_folder() : given;
   return std::filesystem::absolute(path, none).lexically_normal().string();
 }
 
@@ -54,13 +54,18 @@ std::vector<std::string> home_keys() {
   return out;
 }
 
+std::string gpu_names(const std::vector<installation::ContextChip>& gpus) {
+  std::string out;
+  for (const installation::ContextChip& gpu : gpus)
+    out += (out.empty() ? "" : ", ") + gpu.name;
+  return out;
+}
+
 Outcome<installation::ContextChip> home_chip(const installation::Context& home,
                                              const std::string& text, Language language) {
   const auto found = installation::chips_named(home, text);
   if (found.size() == 1) return found.front();
-  std::string names;
-  for (const installation::ContextChip& chip : found.empty() ? home.chips : found)
-    names += (names.empty() ? "" : ", ") + chip.name;
+  std::string names = gpu_names(found.empty() ? home.chips : found);
   if (names.empty()) names = common_phrase::none.format(language);
   return refuse(errc::usage_wrong, {},
                 (found.empty() ? common_phrase::unknown_gpu : common_phrase::ambiguous_gpu)

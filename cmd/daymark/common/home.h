@@ -16,14 +16,17 @@ namespace daymark::cli {
 inline constexpr const char* home_help =
     "Installation directory (default: $DAYMARK_HOME, or ~/.daymark)";
 
-/// Returns the absolute path of `asked` or, if that is empty, of the default installation.
-[[nodiscard]] std::string home_folder(const std::string& asked = {});
+/// Returns the absolute path of `given` or, if that is empty, of the default installation.
+[[nodiscard]] std::string home_folder(const std::string& given = {});
 
 /// The key that `daymark login` saved, or an empty string.
 [[nodiscard]] std::string saved_key();
 
 /// The paths of the parties' keys in the default installation, and the saved key.
 [[nodiscard]] std::vector<std::string> home_keys();
+
+/// The names, separated by commas.
+[[nodiscard]] std::string gpu_names(const std::vector<installation::ContextChip>& gpus);
 
 /// The one GPU of `home` that has this name, serial number or chip ID prefix. Errors:
 /// errc::usage_wrong, listing the GPUs to choose from.

@@ -2,6 +2,7 @@
 
 #include <iostream>
 
+#include "common/options.h"
 #include "common/phrases.h"
 #include "common/time_zone_option.h"
 #include <fmt/ranges.h>
@@ -18,7 +19,7 @@ namespace daymark::cli {
 
 namespace {
 
-/// Asks until the answer is the number of a reading, or empty.
+/// Prompts until the user enters the number of an interpretation, or an empty line.
 std::optional<std::size_t> choose_at_terminal(const census::TableView& view,
                                               const Session& session) {
   if (view.readings.empty()) return std::nullopt;
@@ -39,7 +40,7 @@ std::optional<std::size_t> choose_at_terminal(const census::TableView& view,
   }
 }
 
-/// The list of a stocktake has the mapping with which it was made.
+/// An auditor's list from `daymark audit new` contains the mapping with which it was made.
 Outcome<std::vector<census::TableMapping>> load_mappings(const std::string& path) {
   DAYMARK_TRY(const std::string text, census::load_list_file(path));
   if (!stocktake::is_expected_file(bytes_of(text))) return census::parse_mappings(text, path);
@@ -47,7 +48,7 @@ Outcome<std::vector<census::TableMapping>> load_mappings(const std::string& path
   return census::parse_mappings(list.mapping, path);
 }
 
-/// Returns the options that say what --mapping would.
+/// Adds and returns the options that describe a table without a --mapping file.
 std::vector<CLI::Option*> add_mapping_options(CLI::App& command, InventoryOptions& options) {
   return {
       command.add_option(
@@ -86,19 +87,18 @@ void add_inventory_options(CLI::App& command, InventoryOptions& options, CLI::Op
   std::vector<CLI::Option*> added = add_mapping_options(command, options);
   const auto others = {
       command
-          .add_option("--mapping", options.mapping,
-                      "Saved mapping, or list of a stocktake, that says how to read tables")
+          .add_option(
+              "--mapping", options.mapping,
+              "Saved mapping, or list from `daymark audit new`, that says how to read tables")
           ->type_name("FILE"),
       command
           .add_option("--save-mapping", options.saved_mapping,
                       "Write how the tables were read to this file")
           ->type_name("FILE"),
       command.add_option("--time-zone", options.time_zone, time_zone_of_file_help),
-      command
-          .add_option("--sheet", options.reading.sheets,
-                      "Sheet of a workbook to read; can be repeated (default: all visible sheets "
-                      "that have an inventory)")
-          ->allow_extra_args(false),
+      add_repeatable(command, "--sheet", options.reading.sheets,
+                     "Sheet of a workbook to read; can be repeated (default: all visible sheets "
+                     "that have an inventory)"),
       command.add_option("--encoding", options.reading.encoding,
                          "Encoding of a text file, such as GB18030, Big5 or Shift-JIS (default: "
                          "detected)"),

@@ -29,8 +29,9 @@ struct InventoryOptions {
 void add_inventory_options(CLI::App& command, InventoryOptions& options,
                            CLI::Option* file = nullptr);
 
-/// At a terminal, the result asks the user to choose among the readings of a table. `session` must
-/// outlive it. Errors: errc::usage_wrong, errc::census_mapping, and those of read_text().
+/// At a terminal, the result asks the user to choose among the interpretations of a table.
+/// `session` must outlive it. Errors: errc::usage_wrong, errc::census_mapping, and those of
+/// read_text().
 [[nodiscard]] Outcome<census::ReadOptions> read_options_of(const InventoryOptions& options,
                                                            const Session& session);
 
@@ -40,7 +41,7 @@ void add_inventory_options(CLI::App& command, InventoryOptions& options,
 
 /// What a command prints about an inventory file.
 struct InventoryReport {
-  nlohmann::ordered_json input;  ///< The JSON member "input".
+  nlohmann::ordered_json input;  ///< The JSON field "input".
   /// A sentence to print next to the number of GPUs. It is empty if that number is reliable.
   std::string warning;
   std::string text;  ///< The warning and the summary, as indented lines.
@@ -51,7 +52,7 @@ struct InventoryReport {
                                                std::span<const census::TableMapping> mappings,
                                                const Session& session);
 
-/// Adds the member "input" to a JSON object, unless `report` is empty.
+/// Adds the field "input" to a JSON object, unless `report` is empty.
 [[nodiscard]] std::string with_input(const std::string& json_object, const InventoryReport& report);
 
 }  // namespace daymark::cli

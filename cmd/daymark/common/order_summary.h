@@ -26,7 +26,7 @@ namespace daymark::cli {
 [[nodiscard]] std::vector<order::CharterDifference> changes_of(const order::Charter& current,
                                                                ByteView next);
 
-/// The independence_warning for the charter that an amendment brings.
+/// The independence_warning for the charter that an amendment contains.
 [[nodiscard]] std::string amendment_warning(const order::OrderFile& amendment,
                                             nlohmann::ordered_json& document);
 
@@ -54,10 +54,10 @@ struct OrderSummary {
                                        const order::Charter& charter,
                                        const authority::AuthorityClient& server, Language language);
 
-/// Stands for the authority when a command was given --charter.
+/// Returns the error to pass in place of a client when a command runs offline with --charter.
 [[nodiscard]] Outcome<authority::AuthorityClient> no_authority(Language language);
 
-/// What the order changes, or why that is unknown. The JSON is the value of a member
+/// What the order changes, or why that is unknown. The JSON is the value of the field
 /// "consequences". It is null, and the text is empty, for a kind of order that has no forecast.
 [[nodiscard]] OrderSummary consequences_of_order(const Outcome<authority::AuthorityClient>& server,
                                                  const order::OrderFile& file, Language language);
@@ -71,8 +71,8 @@ struct OrderSummary {
 void add_consequences(OrderSummary& summary, const Outcome<authority::AuthorityClient>& server,
                       const order::OrderFile& file, Language language);
 
-/// The GPU's dated steps, or why they are unknown. The JSON is the value of a member "future".
-/// `grace_end` is a step that only the GPU's governor knows, in the form of the authority's.
+/// The GPU's upcoming changes, or why they are unknown. The JSON is the value of the field
+/// "future". `grace_end` is a change that only the GPU's governor knows, in the authority's format.
 [[nodiscard]] OrderSummary future_of_gpu(const Outcome<authority::AuthorityClient>& server,
                                          const std::string& chip_id, Language language,
                                          const nlohmann::json& grace_end = {});

@@ -3,10 +3,16 @@
 
 #include <chrono>
 #include <stop_token>
+#include <thread>
 
 #include "daymark/base/loop_pacer.h"
 
 namespace daymark::cli {
+
+/// Sleeps in real time, and cannot be interrupted.
+inline void sleep_for(Millis span) {
+  std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
+}
 
 /// Thread-safe, but only one thread may sleep.
 class StopFlag {

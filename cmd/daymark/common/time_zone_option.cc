@@ -10,7 +10,7 @@
 
 namespace daymark::cli {
 
-/// The C library takes a zone that it does not know for UTC, so its file is looked for first.
+/// The C library treats an unknown zone as UTC, so this first checks that the zone's file exists.
 Outcome<ZoneOffset> time_zone_argument(const std::string& zone) {
   if (zone.empty()) return ZoneOffset();
   if (equals_ignore_case(zone, "UTC")) return [](UnixMillis) { return Millis{}; };

@@ -1,18 +1,18 @@
 // daymark doctor: checks an installation and prints the fix for each problem. With --report, it
 // also compares the readings of the GPUs with those of the vendor's tool, and writes a bug report.
 #include <array>
-#include <chrono>
 #include <filesystem>
 #include <map>
 #include <string>
-#include <thread>
 
 #include "common/chip_peak.h"
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/options.h"
 #include "common/session.h"
 #include "common/signers.h"
+#include "common/stop_flag.h"
 #include "status/phrases.h"
 #include "status/text.h"
 #include <fmt/ranges.h>
@@ -135,8 +135,7 @@ health::BugReport collect_report(const installation::Directory& directory, const
   probes.peak_of = [&](const installation::GovernedChip& chip) { return peaks.of(chip); };
   const health::SurveyProbes survey{
       .clock = &clock,
-      .sleep =
-          [](Millis span) { std::this_thread::sleep_for(std::chrono::milliseconds(span.value)); },
+      .sleep = sleep_for,
       .run_tool =
           [&](std::string_view vendor) {
             return health::run_vendor_tool(vendor, health::system_tool_options(), clock);
@@ -203,7 +202,7 @@ std::string vendor_summary(const health::VendorSurvey& vendor, Language language
 std::string comparison_summary(const health::BugReport& report, Language language) {
   std::string out;
   for (const health::VendorSurvey& vendor : report.vendors) {
-    // A release applies to all vendors.
+    // `gpu release-driver` applies to all vendors, so one message is enough.
     if (!vendor.tool) return sanitise(describe(*vendor.library_failure, language)) + "\n";
     if (report.has_gpus_of(vendor)) out += vendor_summary(vendor, language);
   }
@@ -247,7 +246,7 @@ Outcome<Exit> run_doctor_report(const installation::Directory& directory, const 
 
 void define_doctor(CLI::App& command, Session& session) {
   auto options = std::make_shared<DoctorOptions>();
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   const CLI::Option* const report =
       command
           .add_option("--report", options->report_file,

@@ -2,46 +2,43 @@
 // prints the pin of a certificate.
 #include "daymark/node/installation/address.h"
 
-#include <thread>
-
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/options.h"
+#include "common/stop_flag.h"
 #include "up/up.h"
 
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/net/tls.h"
 #include "daymark/node/installation/certificate.h"
 
 namespace daymark::cli {
 
 namespace {
 
-Outcome<bool> apply_and_wait(const installation::Directory& directory) {
-  return installation::apply_address(directory, [](Millis span) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
-  });
-}
-
-Outcome<Exit> rotate_tls(const std::string& asked, const Session& session) {
-  const installation::Directory directory(home_folder(asked));
+Outcome<Exit> rotate_tls(const std::string& chosen_directory, const Session& session) {
+  const installation::Directory directory(home_folder(chosen_directory));
   DAYMARK_TRY(const installation::Settings settings,
               installation::rotate_tls_key(directory, session.clock()->now(), session.language()));
-  DAYMARK_TRY(const bool running, apply_and_wait(directory));
+  DAYMARK_TRY(const bool running, installation::apply_address(directory, sleep_for));
   session.print({{"tls_pin", settings.tls_pin}, {"running", running}},
                 up_phrase::key_rotated.format(session.language(), settings.tls_pin));
   return Exit::success;
 }
 
-Outcome<Exit> set_authority_address(const std::string& asked, installation::AddressRequest request,
-                                    const Session& session) {
+Outcome<Exit> set_authority_address(const std::string& chosen_directory,
+                                    installation::AddressRequest request, const Session& session) {
   const Language language = session.language();
   if (request.address.empty() && request.advertise.empty() && request.tls_ca.empty())
     return refuse(errc::usage_wrong, {}, "Specify an address, --advertise or --tls-ca.");
   request.language = language;
-  const installation::Directory directory(home_folder(asked));
+  const installation::Directory directory(home_folder(chosen_directory));
   DAYMARK_TRY(const installation::AddressChange change,
               installation::change_address(directory, request));
-  DAYMARK_TRY(const bool running, apply_and_wait(directory));
+  DAYMARK_TRY(const bool running, installation::apply_address(directory, sleep_for));
   std::string command = "daymark fleet address " + change.url;
   if (!change.tls_pin.empty()) command += " --tls-pin " + change.tls_pin;
   if (change.verification == installation::Verification::system) command += " --tls-ca system";
@@ -90,7 +87,7 @@ void define_fleet_address(CLI::App& command, Session& session) {
       "--tls-ca", request->tls_ca,
       "File of CA certificates, or system, to verify the authority with in place of its pin. On "
       "the authority's machine, this goes into new join tokens, and off returns to the pin");
-  command.add_option("--dir", *directory, home_help);
+  add_installation_option(command, *directory);
   command.footer("Example: daymark fleet address 192.0.2.7:7100");
   session.on_run(command, [directory, request, &session] {
     return localised_outcome(session.language(),
@@ -100,7 +97,7 @@ void define_fleet_address(CLI::App& command, Session& session) {
 
 void define_fleet_rotate_tls(CLI::App& command, Session& session) {
   auto directory = std::make_shared<std::string>();
-  command.add_option("--dir", *directory, home_help);
+  add_installation_option(command, *directory);
   command.footer("Example: daymark fleet rotate-tls");
   session.on_run(command, [directory, &session] {
     return localised_outcome(session.language(), rotate_tls(*directory, session));
@@ -109,7 +106,7 @@ void define_fleet_rotate_tls(CLI::App& command, Session& session) {
 
 void define_fleet_pin(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
-  command.add_option("certificate", *file, "Certificate file (PEM)")->required();
+  add_required(command, "certificate", *file, "Certificate file (PEM)");
   command.footer("Example: daymark fleet pin tls.pem");
   session.on_run(command, [file, &session] { return print_pin(*file, session); });
 }

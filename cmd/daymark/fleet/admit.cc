@@ -1,8 +1,10 @@
-// daymark admit: admits the GPUs, witnesses, mirrors and beacons that are waiting to join a fleet.
+// daymark fleet admit: admits the GPUs, witnesses, mirrors and beacons that are waiting to join a
+// fleet.
 #include <algorithm>
 
 #include "common/amending.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 
@@ -133,7 +135,7 @@ AdmittedChips admit_chips(PartyConnection& party, std::vector<Admission>& waitin
   std::string text;
   std::optional<Failure> failure;
   const authority::AuthorityClient server = party.client().keeping_connection();
-  // The warnings come first, because the GPUs themselves may be enrolled afterwards.
+  // Fetch the warnings before the GPUs are enrolled, because enrolment changes the result.
   const std::vector<std::string> warnings = client::serial_warnings_of_all(server, waiting);
   const std::vector<Outcome<bool>> results =
       client::admit_in_groups(server, waiting, party.signing());
@@ -262,8 +264,8 @@ void define_fleet_admit(CLI::App& command, Session& session) {
   auto options = std::make_shared<AdmitOptions>();
   CLI::Option* names =
       command.add_option("names", options->names,
-                         "Serial number, chip ID or HOST/NAME of a GPU, or name of a "
-                         "witness, mirror or beacon. Omit it to list the requests");
+                         "Serial number, chip ID or HOST/NAME of a GPU, or name of a witness, "
+                         "mirror or beacon. Omit it to list the requests");
   command
       .add_flag("--all", options->all,
                 "Admit every waiting GPU, and every witness, mirror or beacon that was invited by "
@@ -273,21 +275,15 @@ void define_fleet_admit(CLI::App& command, Session& session) {
                               .add_flag("--decline", options->decline,
                                         "Remove the named requests instead of admitting them")
                               ->needs(names);
-  command
-      .add_option("--replace", options->replaced,
-                  "Name of a witness, mirror or beacon to remove from the charter in the same "
-                  "amendment, for example because its key is lost")
-      ->allow_extra_args(false)
+  add_repeatable(command, "--replace", options->replaced,
+                 "Name of a witness, mirror or beacon to remove from the charter in the same "
+                 "amendment, for example because its key is lost")
       ->needs(names)
       ->excludes(declines);
   add_geofence_options(command, options->saved_charter, options->ends_fence);
   declines->excludes("--save-charter");
-  command.add_option(
-      "--key", options->keys,
-      std::string("A party's signing key (default: the keys in the local installation): ") +
-          signer_help);
-  add_authority_options(command, options->authority,
-                        "URL of the authority (default: the local installation's)");
+  add_party_keys_option(command, options->keys);
+  add_authority_options(command, options->authority);
   command.footer("Example: daymark fleet admit --all");
   session.on_run(command, [options, &session] { return admit(*options, session); });
 }

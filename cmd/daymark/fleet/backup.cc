@@ -1,4 +1,5 @@
-// daymark fleet backup|check: copies an authority's directory, and verifies a copy.
+// daymark fleet backup and daymark verify backup: copies an authority's directory, and verifies a
+// copy.
 #include "daymark/authority/storage/backup.h"
 
 #include <filesystem>
@@ -137,8 +138,8 @@ void define_fleet_backup(CLI::App& command, Session& session) {
   command.add_option("--out", options->out,
                      "Backup directory to create (default: backups/TIME in the installation)");
   command.add_flag("--with-keys", options->with_keys,
-                   "Also copy the installation's secret keys, credentials and settings, so that "
-                   "it can be restored on a new machine");
+                   "Also copy the installation's secret keys, credentials and settings, so that it "
+                   "can be restored on a new machine");
   command.footer("Example: daymark fleet backup --out /mnt/backups/monday");
   session.on_run(command, [options, &session] { return run_backup(*options, session); });
 }

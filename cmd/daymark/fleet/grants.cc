@@ -2,6 +2,7 @@
 
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "fleet/store.h"
 #include <fmt/format.h>
 
@@ -17,17 +18,17 @@ namespace {
 
 /// Where the credentials are stored.
 struct StoreOptions {
-  std::string folder;
+  std::string directory;
   std::string store;
 };
 
-Outcome<authority::GrantStore> open_grants(const StoreOptions& place) {
-  DAYMARK_TRY(const std::string store, store_to_use(place.folder, place.store));
-  return authority::open_grant_store(place.folder, store);
+Outcome<authority::GrantStore> open_grants(const StoreOptions& location) {
+  DAYMARK_TRY(const std::string store, store_to_use(location.directory, location.store));
+  return authority::open_grant_store(location.directory, store);
 }
 
 struct GrantOptions {
-  StoreOptions place;
+  StoreOptions location;
   std::string role;
   std::string chip;
   std::string out;
@@ -44,8 +45,8 @@ Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
   out.role = *role;
   const bool agent = out.role == authority::Role::agent;
   if (agent == options.chip.empty()) {
-    return refuse(errc::usage_wrong, "--chip",
-                  "The agent role needs --chip with a chip ID, 'own' or 'any'. Other roles don't "
+    return refuse(errc::usage_wrong, "--gpu",
+                  "The agent role needs --gpu with a chip ID, 'own' or 'any'. Other roles don't "
                   "accept this option.");
   }
   if (!agent || options.chip == "any") return out;
@@ -56,13 +57,13 @@ Outcome<authority::GrantScope> scope_of(const GrantOptions& options) {
 
 Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   DAYMARK_TRY(const authority::GrantScope scope, scope_of(options));
-  DAYMARK_TRY(const authority::GrantStore store, open_grants(options.place));
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(options.location));
   crypto::SystemRandom random;
   DAYMARK_TRY(const authority::Grant granted,
               authority::issue_credential(*store.grants, scope, options.out, session.clock()->now(),
                                           random));
   if (store.is_unused) {
-    session.log("no authority has served from " + options.place.folder +
+    session.log("no authority has served from " + options.location.directory +
                 " yet; the credential will be valid for the authority that is started there");
   }
   nlohmann::ordered_json out = authority::listed_grant(granted);
@@ -72,8 +73,8 @@ Outcome<Exit> grant(const GrantOptions& options, const Session& session) {
   return Exit::success;
 }
 
-Outcome<Exit> revoke(const StoreOptions& place, const std::string& id, const Session& session) {
-  DAYMARK_TRY(const authority::GrantStore store, open_grants(place));
+Outcome<Exit> revoke(const StoreOptions& location, const std::string& id, const Session& session) {
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(location));
   DAYMARK_CHECK(store.grants->remove(id));
   std::string text = fmt::format("credential {} is revoked", id);
   DAYMARK_TRY(const auto left, store.grants->current());
@@ -86,8 +87,8 @@ Outcome<Exit> revoke(const StoreOptions& place, const std::string& id, const Ses
   return Exit::success;
 }
 
-Outcome<Exit> list_grants(const StoreOptions& place, const Session& session) {
-  DAYMARK_TRY(const authority::GrantStore store, open_grants(place));
+Outcome<Exit> list_grants(const StoreOptions& location, const Session& session) {
+  DAYMARK_TRY(const authority::GrantStore store, open_grants(location));
   DAYMARK_TRY(const auto grants, store.grants->current());
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
@@ -106,34 +107,31 @@ Outcome<Exit> list_grants(const StoreOptions& place, const Session& session) {
 
 void define_fleet_grant(CLI::App& command, Session& session) {
   auto options = std::make_shared<GrantOptions>();
-  add_store_options(command, options->place.folder, options->place.store);
-  command
-      .add_option("--role", options->role,
-                  "Role to grant: admin, operator, signer, agent, auditor or monitor")
-      ->required();
+  add_store_options(command, options->location.directory, options->location.store);
+  add_required(command, "--role", options->role,
+               "Role to grant: admin, operator, signer, agent, auditor or monitor");
   command.add_option("--gpu", options->chip,
                      "GPUs that an agent credential covers: one chip ID, 'own' (the GPUs of the "
                      "host that uses it) or 'any'");
-  command.add_option("--out", options->out, "File to write the credential to (mode 0600)")
-      ->required();
+  add_required(command, "--out", options->out, "File to write the credential to (mode 0600)");
   command.footer("Example: daymark fleet grant --data-dir auth --role auditor --out auditor.cred");
   session.on_run(command, [options, &session] { return grant(*options, session); });
 }
 
 void define_fleet_revoke(CLI::App& command, Session& session) {
-  auto place = std::make_shared<StoreOptions>();
+  auto location = std::make_shared<StoreOptions>();
   auto id = std::make_shared<std::string>();
-  command.add_option("id", *id, "Credential ID, as listed by `daymark fleet grants`")->required();
-  add_store_options(command, place->folder, place->store);
+  add_required(command, "id", *id, "Credential ID, as listed by `daymark fleet grants`");
+  add_store_options(command, location->directory, location->store);
   command.footer("Example: daymark fleet revoke 5c1f0a2b3c4d5e6f --data-dir auth");
-  session.on_run(command, [place, id, &session] { return revoke(*place, *id, session); });
+  session.on_run(command, [location, id, &session] { return revoke(*location, *id, session); });
 }
 
 void define_fleet_grants(CLI::App& command, Session& session) {
-  auto place = std::make_shared<StoreOptions>();
-  add_store_options(command, place->folder, place->store);
+  auto location = std::make_shared<StoreOptions>();
+  add_store_options(command, location->directory, location->store);
   command.footer("Example: daymark fleet grants --data-dir auth");
-  session.on_run(command, [place, &session] { return list_grants(*place, session); });
+  session.on_run(command, [location, &session] { return list_grants(*location, session); });
 }
 
 }  // namespace daymark::cli

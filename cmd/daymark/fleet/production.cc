@@ -6,6 +6,7 @@
 
 #include "common/amending.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include <fmt/format.h>
 
@@ -220,7 +221,7 @@ Outcome<Exit> hand_party_over(HandoverOptions options, const Session& session) {
   if (options.files.size() > 1) options.change.spare = options.files.back();
   Outcome<Exit> done = change_party_keys(options.change, session);
   if (done || done.error().error.code != errc::authority_amendment_waits) return done;
-  // Scripts know this case by the name of the error that release 0.2 gives.
+  // Existing scripts recognise this case by the error name that release 0.2 returned.
   return refuse(errc::installation_other, "handover",
                 "another amendment is pending; " + done.error().detail);
 }
@@ -229,41 +230,36 @@ Outcome<Exit> hand_party_over(HandoverOptions options, const Session& session) {
 
 void define_fleet_production(CLI::App& command, Session& session) {
   auto options = std::make_shared<ProductionOptions>();
-  command.add_option(
-      "--parties", options->request.parties,
-      "Directory with the parties' public keys: owner.pub, maker.pub, regulator.pub, "
-      "authority.pub, and NAME-spare.pub for each spare key (default: the parties keep their "
-      "present keys)");
+  command.add_option("--parties", options->request.parties,
+                     "Directory with the parties' public keys: owner.pub, maker.pub, "
+                     "regulator.pub, authority.pub, and NAME-spare.pub for each spare key "
+                     "(default: the parties keep their present keys)");
   command
       .add_option("--faults", options->request.faults,
-                  "Number of beacon operators that may lie, f. It needs 3f+1 beacons (default: "
-                  "as many as the beacons allow)")
+                  "Number of beacon operators that may lie, f. It needs 3f+1 beacons (default: as "
+                  "many as the beacons allow)")
       ->check(CLI::Range(1, 2));
   command
-      .add_option("--silence", options->silence,
-                  "What a licensed GPU does when licences stop arriving: lapse stops it, and "
-                  "observe lifts its limits (default: lapse, or observe if the charter is "
-                  "owner-controlled)")
+      .add_option(
+          "--silence", options->silence,
+          "What a licensed GPU does when licences stop arriving: lapse stops it, and observe lifts "
+          "its limits (default: lapse, or observe if the charter is owner-controlled)")
       ->check(CLI::IsMember({"lapse", "observe"}));
   add_profile_option(command, options->request.owner_controlled,
                      " (default: as in the charter in force)");
-  command.add_flag("--check", options->check,
-                   "Only print the checklist and the changes. The exit status is 1 if something "
-                   "is missing");
-  command.add_option(
-      "--key", options->keys,
-      std::string("A party's present key to sign with (default: the keys in the installation): ") +
-          signer_help);
+  command.add_flag(
+      "--check", options->check,
+      "Only print the checklist and the changes. The exit status is 1 if something is missing");
+  add_party_keys_option(command, options->keys);
   command.add_option("--out", options->out,
                      "Directory for the parties' access directories (default: parties, in the "
                      "installation directory)");
   add_geofence_options(command, options->saved_charter, options->ends_fence);
   command.get_option("--check")->excludes("--save-charter");
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   command.footer("Example: daymark fleet production --parties public-keys");
   session.on_run(command, [options, &command, &session]() -> Outcome<Exit> {
     // Under the released name `up production`, the parent has options with the same names.
-
     for (const char* const option : {"--parties", "--profile"}) {
       const CLI::Option* const misplaced = command.get_parent()->get_option_no_throw(option);
       if (misplaced != nullptr && misplaced->count() > 0)
@@ -275,14 +271,10 @@ void define_fleet_production(CLI::App& command, Session& session) {
 
 void define_fleet_handover(CLI::App& command, Session& session) {
   auto options = std::make_shared<HandoverOptions>();
-  command
-      .add_option("party", options->change.party,
-                  "Party to hand over: owner, maker, regulator or authority")
-      ->required();
-  command
-      .add_option("keys", options->files,
-                  "The party's new public key file, optionally followed by a spare key")
-      ->required()
+  add_required(command, "party", options->change.party,
+               "Party to hand over: owner, maker, regulator or authority");
+  add_required(command, "keys", options->files,
+               "The party's new public key file, optionally followed by a spare key")
       ->expected(1, 2);
   add_key_change_options(command, options->change);
   command.footer(

@@ -1,10 +1,11 @@
-// daymark fleet restore|open: restores an authority from a backup and its mirrors.
+// daymark fleet restore|open-entries: restores an authority from a backup and its mirrors.
 #include "daymark/authority/restore/restore.h"
 
 #include <filesystem>
 
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -61,8 +62,8 @@ Outcome<void> add_opened_files(const std::vector<std::string>& paths,
   return {};
 }
 
-Outcome<Exit> ask_a_party(const std::string& directory, const authority::LogEntries& sealed,
-                          const Session& session) {
+Outcome<Exit> write_sealed_entries(const std::string& directory,
+                                   const authority::LogEntries& sealed, const Session& session) {
   const std::string file =
       std::filesystem::path(home_folder(directory) + "/..").lexically_normal() / "restore.sealed";
   DAYMARK_CHECK(write_file(file, authority::print_entry_file(sealed)));
@@ -115,8 +116,7 @@ std::vector<std::string> restore_advice(const authority::RestoreReport& report) 
   if (!report.skipped.empty()) {
     out.push_back(
         fmt::format("These witnesses or mirrors did not respond: {}. Replace them with `daymark "
-                    "fleet admit NEW "
-                    "--replace OLD`.",
+                    "fleet admit NEW --replace OLD`.",
                     sanitise(fmt::format("{}", fmt::join(report.skipped, ", ")))));
   }
   if (report.discarded_uncosigned) {
@@ -134,8 +134,7 @@ void print_restore(const authority::RestoreRequest& request, const authority::Re
     advice.push_back(fmt::format(
         "If the lost machine had GPUs, they get new chip IDs. After `daymark up`, run `daymark "
         "gpu reinstall {}` to admit those and release the old ones. If that machine had another "
-        "host "
-        "name, use `daymark fleet admit` and `daymark gpu retire` instead.",
+        "host name, use `daymark fleet admit` and `daymark gpu retire` instead.",
         installation::host_name()));
   }
   std::vector<std::string> chips;
@@ -179,7 +178,7 @@ Outcome<Exit> run_restore(RestoreOptions options, const Session& session) {
   if (options.charter.empty() && !std::filesystem::exists(source.charter(), none)) {
     return refuse(errc::usage_wrong, home.root(),
                   "There is no installation here, and the backup has no keys. Restore a backup "
-                  "that was made with --with-keys, or pass --dir and --charter.");
+                  "that was made with --with-keys, or pass --data-dir and --charter.");
   }
   DAYMARK_TRY(request.charter,
               read_file(options.charter.empty() ? source.charter() : options.charter,
@@ -192,7 +191,7 @@ Outcome<Exit> run_restore(RestoreOptions options, const Session& session) {
   DAYMARK_TRY(const authority::RestoreReport report,
               authority::restore_authority(request, *session.clock()));
   if (!report.records.sealed.empty()) {
-    return ask_a_party(request.directory, report.records.sealed, session);
+    return write_sealed_entries(request.directory, report.records.sealed, session);
   }
   const bool copies_keys = is_home && is_new_machine && std::filesystem::exists(saved.law(), none);
   if (copies_keys) DAYMARK_CHECK(installation::copy_keys_and_settings(saved, home));
@@ -226,11 +225,10 @@ Outcome<Exit> run_open_entries(const OpenEntriesOptions& options, const Session&
 
 void define_fleet_open_entries(CLI::App& command, Session& session) {
   auto options = std::make_shared<OpenEntriesOptions>();
-  command.add_option("file", options->file, "File written by `daymark fleet restore`")->required();
-  command.add_option("--key", options->keys, "The party's secret key file (repeatable)")
-      ->allow_extra_args(false)
-      ->required();
-  command.add_option("--out", options->out, "File to write")->required();
+  add_required(command, "file", options->file, "File written by `daymark fleet restore`");
+  add_required(command, "--key", options->keys, "The party's secret key file (repeatable)")
+      ->allow_extra_args(false);
+  add_required(command, "--out", options->out, "File to write");
   command.footer(
       "Example: daymark fleet open-entries restore.sealed --key owner.key --out restore.opened");
   session.on_run(command, [options, &session] { return run_open_entries(*options, session); });
@@ -244,16 +242,13 @@ void define_fleet_restore(CLI::App& command, Session& session) {
                      "The authority's directory (default: the installation's)");
   command.add_option("--charter", options->charter,
                      "The fleet's first charter (default: the installation's)");
-  const auto add_list = [command](const char* name, std::vector<std::string>& to,
-                                  const char* help) {
-    command.add_option(name, to, help)->allow_extra_args(false);
-  };
-  add_list("--key", options->keys,
-           "A party's secret key file, to open the orders logged after the backup (repeatable)");
-  add_list("--opened", options->opened,
-           "File written by `daymark fleet open-entries` (repeatable)");
-  add_list("--mirror-url", options->request.mirrors,
-           "URL or directory of another mirror or witness to fetch from (repeatable)");
+  add_repeatable(
+      command, "--key", options->keys,
+      "A party's secret key file, to open the orders logged after the backup (repeatable)");
+  add_repeatable(command, "--opened", options->opened,
+                 "File written by `daymark fleet open-entries` (repeatable)");
+  add_repeatable(command, "--mirror-url", options->request.mirrors,
+                 "URL or directory of another mirror or witness to fetch from (repeatable)");
   command.add_flag("--skip-unreachable", options->request.skip_unreachable,
                    "Continue without witnesses and mirrors that are lost for good");
   command.footer("Example: daymark fleet restore /mnt/backups/monday");

@@ -3,7 +3,13 @@
 
 #include <cstdlib>
 
+#include "common/commands.h"
+#include "common/options.h"
+#include <fmt/format.h>
+
+#include "daymark/authority/storage/move.h"
 #include "daymark/base/errors.h"
+#include "daymark/crypto/random.h"
 
 namespace daymark::cli {
 
@@ -26,8 +32,8 @@ Outcome<Exit> move_store(const std::string& from, const std::string& to, const S
 
 }  // namespace
 
-void add_store_options(CLI::App& command, std::string& folder, std::string& store) {
-  command.add_option("--data-dir", folder,
+void add_store_options(CLI::App& command, std::string& directory, std::string& store) {
+  command.add_option("--data-dir", directory,
                      "The authority's directory, which contains its database, log and credentials");
   command.add_option(
       "--store", store,
@@ -36,8 +42,8 @@ void add_store_options(CLI::App& command, std::string& folder, std::string& stor
       "the one that contains the fleet is used. If neither is given, DAYMARK_STORE is used");
 }
 
-Outcome<std::string> store_to_use(const std::string& folder, const std::string& store) {
-  if (!folder.empty() || !store.empty()) return store;
+Outcome<std::string> store_to_use(const std::string& directory, const std::string& store) {
+  if (!directory.empty() || !store.empty()) return store;
   const char* const named = ::secure_getenv("DAYMARK_STORE");
   if (named != nullptr && *named != '\0') return named;
   return refuse(errc::usage_wrong, "--data-dir",
@@ -47,13 +53,11 @@ Outcome<std::string> store_to_use(const std::string& folder, const std::string& 
 void define_fleet_move(CLI::App& command, Session& session) {
   auto from = std::make_shared<std::string>();
   auto to = std::make_shared<std::string>();
-  command.add_option("--from-store", *from, "Directory or postgres:// URL that contains the fleet")
-      ->required();
-  command
-      .add_option("--to-store", *to,
-                  "Directory or postgres:// URL to move to. It must be empty, or one that a fleet "
-                  "was moved out of")
-      ->required();
+  add_required(command, "--from-store", *from,
+               "Directory or postgres:// URL that contains the fleet");
+  add_required(command, "--to-store", *to,
+               "Directory or postgres:// URL to move to. It must be empty, or one that a fleet was "
+               "moved out of");
   command.footer(
       "`daymark up` cannot run a fleet in PostgreSQL, so you must then run its services yourself.\n"
       "Example: daymark fleet move --from-store auth --to-store postgres://daymark@db1,db2/fleet");

@@ -1,7 +1,8 @@
-// daymark up token: lets other machines join this fleet.
+// daymark fleet token: lets other machines join this fleet.
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/options.h"
 #include "up/up.h"
 #include <fmt/format.h>
 
@@ -70,23 +71,20 @@ Outcome<Exit> make_token(const TokenOptions& options, const Session& session) {
 
 void define_fleet_token(CLI::App& command, Session& session) {
   auto options = std::make_shared<TokenOptions>();
-  command.add_option("--dir", options->directory, home_help);
-  command
-      .add_option(
-          "--as", options->purpose,
-          "Role to invite the machine as; `daymark fleet admit --all` only approves witnesses, "
-          "mirrors and beacons that were invited in that role. With services, a machine "
-          "may run one of each")
-      ->check(CLI::IsMember({"host", "witness", "mirror", "beacon", "services"}))
-      ->capture_default_str();
-  command.add_option("--hosts", options->machines, "Number of machines that the token admits")
-      ->check(CLI::Range(1U, machines_max))
-      ->capture_default_str();
+  add_installation_option(command, options->directory);
+  add_with_default(
+      command, "--as", options->purpose,
+      "Role to invite the machine as; `daymark fleet admit --all` only approves witnesses, mirrors "
+      "and beacons that were invited in that role. With services, a machine may run one of each")
+      ->check(CLI::IsMember({"host", "witness", "mirror", "beacon", "services"}));
+  add_with_default(command, "--hosts", options->machines,
+                   "Number of machines that the token admits")
+      ->check(CLI::Range(1U, machines_max));
   command.add_option("--out", options->out,
                      "Write the token to this file (mode 0600) instead of printing it");
-  command.add_option("--store", options->store,
-                     "The PostgreSQL database that the fleet has moved to, as "
-                     "postgres://USER@HOST/NAME");
+  command.add_option(
+      "--store", options->store,
+      "The PostgreSQL database that the fleet has moved to, as postgres://USER@HOST/NAME");
   command.footer("Example: daymark fleet token --as witness");
   session.on_run(command, [options, &session] {
     return localised_outcome(session.language(), make_token(*options, session));

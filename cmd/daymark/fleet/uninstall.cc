@@ -1,10 +1,10 @@
-// daymark uninstall: stops the services and removes this machine's installation.
+// daymark fleet uninstall: stops the services and removes this machine's installation.
 #include "daymark/node/installation/uninstall.h"
-
-#include <thread>
 
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
+#include "common/stop_flag.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -54,9 +54,7 @@ Outcome<Exit> uninstall(const UninstallOptions& options, const Session& session)
     session.print(out, uninstall_refusal(directory.root(), losses));
     return Exit::wrong_use;
   }
-  DAYMARK_TRY(const bool was_running, installation::stop_installation(directory, [](Millis span) {
-                std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
-              }));
+  DAYMARK_TRY(const bool was_running, installation::stop_installation(directory, sleep_for));
   // The host service saves its last usage records when it stops.
   DAYMARK_TRY(const auto final_losses, installation::find_losses(directory));
   if (was_running && !final_losses.empty() && !options.discards_data) {
@@ -83,7 +81,7 @@ Outcome<Exit> uninstall(const UninstallOptions& options, const Session& session)
 
 void define_fleet_uninstall(CLI::App& command, Session& session) {
   auto options = std::make_shared<UninstallOptions>();
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   command.add_flag("--yes", options->is_confirmed,
                    "Confirm the removal. Without it, the command lists what would be lost");
   command.add_flag("--discard-data", options->discards_data,

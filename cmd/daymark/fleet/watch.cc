@@ -1,9 +1,10 @@
-// daymark watch: tells a party what happens in its fleet.
+// daymark fleet watch: notifies a party of the events in its fleet.
 #include <thread>
 
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include "common/stop_flag.h"
 #include "service/monitor_context.h"
@@ -245,9 +246,7 @@ void define_fleet_watch(CLI::App& command, Session& session) {
   CLI::Option* metrics = command.add_option("--metrics", options->metrics,
                                             "HOST:PORT on which to serve metrics for Prometheus. "
                                             "Anyone who reaches the address can read them");
-  command.add_option(
-      "--key", options->key,
-      std::string("A party's key (default: that of `daymark login`): ") + signer_help);
+  add_key_option(command, options->key, "A party's key (default: that of `daymark login`)");
   command.add_option("--opening-key", options->opening_key,
                      "File with the party's decryption key, if --key is in an HSM");
   command
@@ -256,13 +255,13 @@ void define_fleet_watch(CLI::App& command, Session& session) {
                   "it fails). Repeat it for a standby log")
       ->expected(1)
       ->take_all();
-  command.add_option("--every", options->every, "Interval between checks")->capture_default_str();
+  add_with_default(command, "--every", options->every, "Interval between checks");
   command
       .add_flag("--once", options->once,
                 "Check once and list the current events. The exit status is 1 if there are any, "
                 "and 3 if the check is incomplete")
       ->excludes(metrics);
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   command.footer("Example: daymark fleet watch --webhook http://127.0.0.1:9093/api/v2/alerts");
   session.on_run(command, [options, &session] { return WatchRun(*options, session).run(); });
 }

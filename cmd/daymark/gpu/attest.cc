@@ -3,6 +3,7 @@
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/governor_access.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/attestation.h"
@@ -38,7 +39,7 @@ Outcome<void> add_file(const std::string& text, evidence::SubmoduleSet& out) {
   return about(out.add(text.substr(0, equals), content), text);
 }
 
-/// The chip's attestation token (EAT), bundled with the evidence that it names.
+/// The GPU's attestation token (EAT), bundled with the evidence that it names.
 Outcome<std::vector<Byte>> attest_named(const Transport& transport, const Digest& nonce,
                                         const AttestOptions& options) {
   evidence::SubmoduleSet members;
@@ -125,8 +126,8 @@ Outcome<evidence::TpmJudgeOptions> tpm_judge_options(const TpmTrust& trust) {
   return out;
 }
 
-Outcome<evidence::TpmVerdict> ask_tpm_verdict(const std::string& socket, const TpmTrust& trust,
-                                              UnixMillis as_of) {
+Outcome<evidence::TpmVerdict> fetch_tpm_verdict(const std::string& socket, const TpmTrust& trust,
+                                                UnixMillis as_of) {
   DAYMARK_TRY(evidence::TpmJudgeOptions how, tpm_judge_options(trust));
   how.as_of = as_of;
   crypto::SystemRandom random;
@@ -138,7 +139,7 @@ void define_gpu_attest(CLI::App& command, Session& session) {
   add_governor_options(command, options->governor);
   command.add_option("--nonce", options->nonce,
                      "Nonce to include, as 64 hexadecimal digits (default: random)");
-  command.add_option("--out", options->out, "File to write")->required();
+  add_required(command, "--out", options->out, "File to write");
   command.add_flag("--eat", options->eat, "Write only the governor's own attestation token (EAT)");
   command.add_option(
       "--submodule", options->submodules,
@@ -147,22 +148,21 @@ void define_gpu_attest(CLI::App& command, Session& session) {
   command.add_option("--tpm-submodule", options->tpm,
                      "Include evidence from the host's TPM as a submodule with this name");
   command.footer(
-      "Example: daymark gpu attest --governor g.sock --nonce 5c1f… "
-      "--submodule nvidia-gpu-0=report.json --tpm-submodule tpm --out chip.eat");
+      "Example: daymark gpu attest --governor g.sock --nonce 5c1f… --submodule "
+      "nvidia-gpu-0=report.json --tpm-submodule tpm --out chip.eat");
   session.on_run(command, [options, &session] { return attest(*options, session); });
 }
 
 void define_verify_tpm(CLI::App& command, Session& session) {
   auto options = std::make_shared<VerifyTpmOptions>();
-  command.add_option("file", options->file, "Attestation file from `daymark gpu attest`")
-      ->required();
+  add_required(command, "file", options->file, "Attestation file from `daymark gpu attest`");
   add_tpm_trust(command, options->trust);
   command.add_option("--nonce", options->nonce, "Nonce that you sent, as 64 hexadecimal digits");
   command.add_option("--as-of", options->as_of,
                      "Check certificate validity at this time, in RFC 3339 format (default: now)");
   command.footer(
-      "Example: daymark verify tpm chip.attested --tpm-document chip.tpm-enrolment "
-      "--maker maker.pub --nonce 5c1f…");
+      "Example: daymark verify tpm chip.attested --tpm-document chip.tpm-enrolment --maker "
+      "maker.pub --nonce 5c1f…");
   session.on_run(command, [options, &session] { return verify_tpm(*options, session); });
 }
 

@@ -22,8 +22,8 @@ CLI::Option* add_tpm_trust(CLI::App& command, TpmTrust& trust);
 [[nodiscard]] Outcome<evidence::TpmJudgeOptions> tpm_judge_options(const TpmTrust& trust);
 
 /// Requests an attestation with a fresh nonce from the governor at `socket`, and verifies it.
-[[nodiscard]] Outcome<evidence::TpmVerdict> ask_tpm_verdict(const std::string& socket,
-                                                            const TpmTrust& trust,
-                                                            UnixMillis as_of);
+[[nodiscard]] Outcome<evidence::TpmVerdict> fetch_tpm_verdict(const std::string& socket,
+                                                              const TpmTrust& trust,
+                                                              UnixMillis as_of);
 
 }  // namespace daymark::cli

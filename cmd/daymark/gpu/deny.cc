@@ -2,6 +2,7 @@
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
@@ -262,22 +263,12 @@ Outcome<Exit> restore_chip(const DenyOptions& options, const Session& session) {
   return Exit::success;
 }
 
-void add_case_key_option(CLI::App& command, std::vector<std::string>& keys) {
-  command
-      .add_option("--key", keys,
-                  std::string("A party's signing key (repeatable; default: the keys in the local "
-                              "installation): ") +
-                      signer_help)
-      ->expected(1)
-      ->take_all();
-}
-
 }  // namespace
 
 void define_gpu_restore(CLI::App& command, Session& session) {
   auto options = std::make_shared<DenyOptions>();
-  command.add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
-  add_case_key_option(command, options->keys);
+  add_required(command, "gpu", options->chip, std::string("The GPU's ") + chip_help);
+  add_party_keys_option(command, options->keys)->expected(1)->take_all();
   add_authority_options(command, options->authority);
   command.footer(
       "Example: daymark gpu restore node7/gpu0\n"
@@ -288,15 +279,13 @@ void define_gpu_restore(CLI::App& command, Session& session) {
 void define_gpu_deny(CLI::App& command, Session& session) {
   auto options = std::make_shared<DenyOptions>();
   CLI::Option* chip = command.add_option(
-      "chip", options->chip, std::string("The GPU's ") + chip_help + ". Omit it to list the cases");
+      "gpu", options->chip, std::string("The GPU's ") + chip_help + ". Omit it to list the cases");
   CLI::Option* rule =
       command.add_option("--rule", options->rule, "Open a case: the rule that was broken")
           ->needs(chip);
   command.add_option("--evidence", options->evidence, "File to cite as evidence (repeatable)")
       ->needs(rule);
-  command.add_option("--code", options->code, "Short name of the rule")
-      ->capture_default_str()
-      ->needs(rule);
+  add_with_default(command, "--code", options->code, "Short name of the rule")->needs(rule);
   command
       .add_option("--answer-within", options->answer_within,
                   "How long the owner has to answer (default: 7d, or the charter's notice period "
@@ -313,7 +302,7 @@ void define_gpu_deny(CLI::App& command, Session& session) {
                   "How long the owner has to appeal; the first signer sets it (default: 7d, or the "
                   "charter's appeal period if that is longer)")
       ->needs(chip);
-  add_case_key_option(command, options->keys);
+  add_party_keys_option(command, options->keys)->expected(1)->take_all();
   session.add_yes_option(command);
   add_authority_options(command, options->authority);
   command.footer(

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "common/commands.h"
+#include "common/governor_access.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -23,11 +25,23 @@ constexpr std::size_t image_size_max = std::size_t{1} << 20U;
 struct FirmwareOptions {
   agent::ImageSource source;
   std::string image;
+  std::string socket;
+  // For `gpu firmware attest`.
+  bool built = false;
+  std::uint64_t version = 0;
+  std::string commit;
+  std::string key;
+  std::string out;
 };
 
-Outcome<Exit> build(const FirmwareOptions& options, const Session& session) {
+Outcome<std::vector<Byte>> build_from_source(const agent::ImageSource& source,
+                                             const Session& session) {
   session.log("firmware: building from a copy of the source code; this takes about a minute");
-  DAYMARK_TRY(const auto image, agent::build_image(options.source));
+  return agent::build_image(source);
+}
+
+Outcome<Exit> build(const FirmwareOptions& options, const Session& session) {
+  DAYMARK_TRY(const auto image, build_from_source(options.source, session));
   DAYMARK_CHECK(write_file(options.image, image));
   const std::string digest = to_hex(crypto::sha256(image));
   session.print({{"image", options.image}, {"digest", digest}, {"bytes", image.size()}},
@@ -47,8 +61,7 @@ std::string verdict_of(const std::vector<Byte>& image, const std::vector<Byte>& 
 
 Outcome<Exit> verify_image(const FirmwareOptions& options, const Session& session) {
   DAYMARK_TRY(const auto image, read_file(options.image, image_size_max));
-  session.log("firmware: building from a copy of the source code; this takes about a minute");
-  DAYMARK_TRY(const auto built, agent::build_image(options.source));
+  DAYMARK_TRY(const auto built, build_from_source(options.source, session));
   const bool same = image == built;
   const std::string digest = to_hex(crypto::sha256(image));
   const std::string built_digest = to_hex(crypto::sha256(built));
@@ -61,49 +74,16 @@ Outcome<Exit> verify_image(const FirmwareOptions& options, const Session& sessio
   return exit_of(same);
 }
 
-void add_source(CLI::App& command, FirmwareOptions& options) {
-  command
-      .add_option("--source", options.source.directory,
-                  "Directory that contains Daymark's source code")
-      ->capture_default_str();
-  command.add_option("--arch", options.source.machine, "Processor architecture of the chip")
-      ->check(CLI::IsMember({"rv64", "rv32"}))
-      ->capture_default_str();
-  command.add_option("--part", options.source.part, "Firmware image to build")
-      ->check(CLI::IsMember({"governor", "first_stage"}))
-      ->capture_default_str();
-}
-
-constexpr std::size_t attested_size_max = std::size_t{1} << 20U;
-
-struct BuiltImage {
-  std::string image;
-  agent::ImageSource source;
-  bool built = false;
-  std::uint64_t version = 0;
-  std::string commit;
-  std::string key;
-  std::string out;
-};
-
-/// Each party must build the image itself. Otherwise two attestations prove no more than one.
-Outcome<bool> is_reproduced(const BuiltImage& options, const std::vector<Byte>& image,
-                            const Session& session) {
-  if (options.built) return true;
-  session.log("firmware: building from a copy of the source code; this takes about a minute");
-  DAYMARK_TRY(const std::vector<Byte> built, agent::build_image(options.source));
-  return built == image;
-}
-
-Outcome<Exit> attest_image(const BuiltImage& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> image, read_file(options.image, attested_size_max));
-  DAYMARK_TRY(const bool reproduced, is_reproduced(options, image, session));
+Outcome<Exit> attest_image(const FirmwareOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> image, read_file(options.image, image_size_max));
+  // Each party must build the image itself. Otherwise two attestations prove no more than one.
+  DAYMARK_TRY(const auto built, options.built ? image : build_from_source(options.source, session));
   order::FirmwareContent firmware;
   firmware.image = crypto::sha256(image);
   firmware.version = options.version;
   firmware.commit = options.commit;
   const std::string digest = to_hex(firmware.image);
-  if (!reproduced) {
+  if (built != image) {
     session.print({{"reproduced", false}, {"digest", digest}},
                   "The image does NOT match the build from this source, so nothing was signed.");
     return Exit::negative;
@@ -117,13 +97,8 @@ Outcome<Exit> attest_image(const BuiltImage& options, const Session& session) {
   return Exit::success;
 }
 
-struct InstallOptions {
-  std::string socket;
-  std::string image;
-};
-
-Outcome<Exit> install(const InstallOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> image, read_file(options.image, installed_size_max));
+Outcome<Exit> install(const FirmwareOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> image, read_file(options.image, image_size_max));
   DAYMARK_CHECK(governor::install_image(agent::socket_transport(options.socket), image));
   const std::string digest = to_hex(crypto::sha256(image));
   session.print({{"image", options.image}, {"digest", digest}, {"bytes", image.size()}},
@@ -133,57 +108,59 @@ Outcome<Exit> install(const InstallOptions& options, const Session& session) {
   return Exit::success;
 }
 
+void add_source_options(CLI::App& command, agent::ImageSource& source) {
+  add_with_default(command, "--source", source.directory,
+                   "Directory that contains Daymark's source code");
+  add_with_default(command, "--arch", source.machine, "Processor architecture of the governor")
+      ->check(CLI::IsMember({"rv64", "rv32"}));
+}
+
+void add_build_options(CLI::App& command, agent::ImageSource& source) {
+  add_source_options(command, source);
+  add_with_default(command, "--part", source.part, "Firmware image to build")
+      ->check(CLI::IsMember({"governor", "first_stage"}));
+}
+
 }  // namespace
 
 void define_gpu_firmware_build(CLI::App& command, Session& session) {
   auto options = std::make_shared<FirmwareOptions>();
-  command.add_option("--out", options->image, "Firmware image file")->required();
-  add_source(command, *options);
+  add_required(command, "--out", options->image, "Firmware image file");
+  add_build_options(command, options->source);
   command.footer("Example: daymark gpu firmware build --source . --out governor.bin");
   session.on_run(command, [options, &session] { return build(*options, session); });
 }
 
 void define_verify_firmware(CLI::App& command, Session& session) {
   auto options = std::make_shared<FirmwareOptions>();
-  command.add_option("image", options->image, "Firmware image file")->required();
-  add_source(command, *options);
+  add_required(command, "image", options->image, "Firmware image file");
+  add_build_options(command, options->source);
   command.footer("Example: daymark verify firmware governor.bin --source .");
   session.on_run(command, [options, &session] { return verify_image(*options, session); });
 }
 
 void define_gpu_firmware_attest(CLI::App& command, Session& session) {
-  auto options = std::make_shared<BuiltImage>();
-  command.add_option("image", options->image, "Firmware image file")->required();
-  command
-      .add_option("--source", options->source.directory,
-                  "Directory that contains Daymark's source code")
-      ->capture_default_str();
-  command.add_option("--arch", options->source.machine, "Processor architecture of the chip")
-      ->check(CLI::IsMember({"rv64", "rv32"}))
-      ->capture_default_str();
+  auto options = std::make_shared<FirmwareOptions>();
+  add_required(command, "image", options->image, "Firmware image file");
+  add_source_options(command, options->source);
   command.add_flag(
       "--built", options->built,
       "Skip the rebuild, because you built this image yourself with `daymark gpu firmware build`");
-  command
-      .add_option("--image-version", options->version,
-                  "Version number of the image, which must match the firmware order")
-      ->required();
-  command.add_option("--commit", options->commit, "Source commit that the image was built from")
-      ->required();
-  command.add_option("--key", options->key, std::string("A party's signing key: ") + signer_help)
-      ->required();
-  command.add_option("--out", options->out, "Attestation file to write")->required();
+  add_required(command, "--image-version", options->version,
+               "Version number of the image, which must match the firmware order");
+  add_required(command, "--commit", options->commit, "Source commit that the image was built from");
+  add_key_option(command, options->key, "A party's signing key")->required();
+  add_required(command, "--out", options->out, "Attestation file to write");
   command.footer(
       "Example: daymark gpu firmware attest governor.bin --source . --image-version 12 --commit "
-      "4f1c… "
-      "--key maker.key --out maker.attestation");
+      "4f1c… --key maker.key --out maker.attestation");
   session.on_run(command, [options, &session] { return attest_image(*options, session); });
 }
 
 void define_gpu_firmware_install(CLI::App& command, Session& session) {
-  auto options = std::make_shared<InstallOptions>();
-  command.add_option("image", options->image, "Firmware image file")->required();
-  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  auto options = std::make_shared<FirmwareOptions>();
+  add_required(command, "image", options->image, "Firmware image file");
+  add_governor_socket(command, options->socket)->required();
   command.footer("Example: daymark gpu firmware install governor.bin --governor g.sock");
   session.on_run(command, [options, &session] { return install(*options, session); });
 }

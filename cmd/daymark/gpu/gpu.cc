@@ -5,6 +5,7 @@
 #include "common/commands.h"
 #include "common/governor_access.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include "gpu/table.h"
 #include <fmt/format.h>
@@ -149,29 +150,22 @@ void define_gpu_list(CLI::App& command, Session& session) {
 
 void define_gpu_enroll(CLI::App& command, Session& session) {
   auto options = std::make_shared<EnrollOptions>();
-  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_governor_socket(command, options->socket)->required();
   add_authority_options(command, options->authority);
-  command
-      .add_option(
-          "--maker-key", options->maker_key,
-          std::string("The maker's key, which vouches for the GPU and its owner: ") + signer_help)
+  add_required(
+      command, "--maker-key", options->maker_key,
+      std::string("The maker's key, which vouches for the GPU and its owner: ") + signer_help);
+  add_required(command, "--owner-key", options->owner_key,
+               std::string("The owner's key, which consents to the charter: ") + signer_help);
+  add_key_option(command, options->signers, "Key of a party that signs the enrolment (repeatable)")
       ->required();
-  command
-      .add_option("--owner-key", options->owner_key,
-                  std::string("The owner's key, which consents to the charter: ") + signer_help)
-      ->required();
-  command
-      .add_option(
-          "--key", options->signers,
-          std::string("Key of a party that signs the enrolment (repeatable): ") + signer_help)
-      ->required();
-  command.add_option("--gpu-model", options->model, "GPU model to record in the maker's voucher")
-      ->capture_default_str();
-  command.add_option("--serial", options->serial, "Serial number to record in the maker's voucher")
-      ->capture_default_str();
+  add_with_default(command, "--gpu-model", options->model,
+                   "GPU model to record in the maker's voucher");
+  add_with_default(command, "--serial", options->serial,
+                   "Serial number to record in the maker's voucher");
   command.add_option("--tpm-document", options->tpm_document,
-                     "Verify the host's TPM by credential activation, and write the maker's "
-                     "signed record of it to this file");
+                     "Verify the host's TPM by credential activation, and write the maker's signed "
+                     "record of it to this file");
   command.footer("Example: daymark gpu enroll --governor g.sock --authority URL …");
   session.on_run(command, [options, &session] { return enroll(*options, session); });
 }
@@ -179,23 +173,21 @@ void define_gpu_enroll(CLI::App& command, Session& session) {
 void define_gpu_emergency(CLI::App& command, Session& session) {
   auto options = std::make_shared<EmergencyOptions>();
   add_governor_options(command, options->governor);
-  command.add_option("--key", options->key, std::string("The owner's signing key: ") + signer_help)
-      ->required();
-  command.add_option("--for", options->lasting, "Running time to grant, for example 2h")
-      ->required();
-  command.add_option("--reason", options->text, "Reason, which is recorded with the grant")
-      ->required();
+  add_key_option(command, options->key, "The owner's signing key")->required();
+  add_required(command, "--for", options->lasting, "Running time to grant, for example 2h");
+  add_required(command, "--reason", options->text, "Reason, which is recorded with the grant");
   command.footer(
-      "Example: daymark gpu emergency --governor g.sock --key owner.key --for 2h "
-      "--reason 'the log is down'");
+      "Example: daymark gpu emergency --governor g.sock --key owner.key --for 2h --reason 'the log "
+      "is down'");
   session.on_run(command, [options, &session] { return emergency(*options, session); });
 }
 
 void define_gpu_take_in(CLI::App& command, Session& session) {
   auto options = std::make_shared<TakeInOptions>();
-  command.add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
+  add_required(command, "gpu", options->chip, std::string("The GPU's ") + chip_help);
   add_authority_options(command, options->authority);
-  add_other_authority(command, options->former, "from", "URL of the former fleet's authority")
+  add_other_authority(command, options->former, "former-authority",
+                      "URL of the former fleet's authority")
       ->required();
   command.add_option(
       "--charter", options->charter,

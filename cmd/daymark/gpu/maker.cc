@@ -3,6 +3,8 @@
 #include <string>
 
 #include "common/commands.h"
+#include "common/governor_access.h"
+#include "common/options.h"
 #include "common/session.h"
 #include <fmt/format.h>
 
@@ -20,7 +22,7 @@ namespace daymark::cli {
 namespace {
 
 /// Requests the GPU's statement for a fresh nonce, and verifies both of its signatures.
-Outcome<governor::ImageClaim> ask_image_claim(const std::string& socket) {
+Outcome<governor::ImageClaim> fetch_image_claim(const std::string& socket) {
   crypto::SystemRandom random;
   const Digest nonce = random.draw<sizeof(Digest)>();
   DAYMARK_TRY(const governor::ImageStatement documents,
@@ -31,7 +33,6 @@ Outcome<governor::ImageClaim> ask_image_claim(const std::string& socket) {
 }
 
 constexpr std::size_t chain_text_max = 16384;
-constexpr std::size_t installed_size_max = std::size_t{1} << 20U;
 
 struct IdentifyOptions {
   std::string socket;
@@ -39,12 +40,12 @@ struct IdentifyOptions {
   std::string root;
 };
 
-/// Whether a maker's certificate names the identity that answered.
-enum class MakerVerdict { not_judged, of_this_maker, not_of_this_maker };
+/// Whether a maker's certificate names the identity that the GPU has proved.
+enum class MakerVerdict { not_verified, of_this_maker, not_of_this_maker };
 
-Outcome<MakerVerdict> judge_maker(const IdentifyOptions& options, const governor::ImageClaim& claim,
-                                  UnixMillis now) {
-  if (options.chain.empty()) return MakerVerdict::not_judged;
+Outcome<MakerVerdict> verify_maker(const IdentifyOptions& options,
+                                   const governor::ImageClaim& claim, UnixMillis now) {
+  if (options.chain.empty()) return MakerVerdict::not_verified;
   DAYMARK_TRY(const std::string chain, read_text(options.chain, chain_text_max));
   DAYMARK_TRY(const std::string root, read_text(options.root, chain_text_max));
   return agent::is_certified(claim, chain, root, now) ? MakerVerdict::of_this_maker
@@ -57,23 +58,23 @@ std::string_view sentence_of(MakerVerdict verdict) {
     case MakerVerdict::not_of_this_maker:
       return "The certificate does NOT show that the maker certified this identity and first "
              "stage.";
-    case MakerVerdict::not_judged: break;
+    case MakerVerdict::not_verified: break;
   }
-  return "Consistent, but the maker was not verified. Use --chain and --root to verify it.";
+  return "Consistent, but the maker was not verified. Use --chain and --maker-root to verify it.";
 }
 
 Exit exit_of_maker(MakerVerdict verdict) {
   switch (verdict) {
     case MakerVerdict::of_this_maker: return Exit::success;
     case MakerVerdict::not_of_this_maker: return Exit::negative;
-    case MakerVerdict::not_judged: break;
+    case MakerVerdict::not_verified: break;
   }
   return Exit::not_done;
 }
 
 Outcome<Exit> identify(const IdentifyOptions& options, const Session& session) {
-  DAYMARK_TRY(const governor::ImageClaim claim, ask_image_claim(options.socket));
-  DAYMARK_TRY(const MakerVerdict verdict, judge_maker(options, claim, session.clock()->now()));
+  DAYMARK_TRY(const governor::ImageClaim claim, fetch_image_claim(options.socket));
+  DAYMARK_TRY(const MakerVerdict verdict, verify_maker(options, claim, session.clock()->now()));
   const std::string chip = to_hex(crypto::chip_id(claim.chip).view());
   const std::string identity = to_hex(claim.identity.bytes);
   session.print({{"chip", chip},
@@ -90,8 +91,6 @@ Outcome<Exit> identify(const IdentifyOptions& options, const Session& session) {
                             to_hex(claim.image_key.bytes), sentence_of(verdict)));
   return exit_of_maker(verdict);
 }
-
-constexpr std::size_t root_text_max = 16384;
 
 struct MakerOptions {
   std::string key;
@@ -117,11 +116,11 @@ Outcome<Exit> make_root(const MakerOptions& options, const Session& session) {
   return Exit::success;
 }
 
-/// Certifies the identity that a running chip has proved.
+/// Certifies the identity that a running GPU has proved.
 Outcome<Exit> certify(const MakerOptions& options, const Session& session) {
   DAYMARK_TRY(const evidence::Maker maker, read_maker(options));
-  DAYMARK_TRY(const std::string root, read_text(options.root, root_text_max));
-  DAYMARK_TRY(const governor::ImageClaim claim, ask_image_claim(options.socket));
+  DAYMARK_TRY(const std::string root, read_text(options.root, chain_text_max));
+  DAYMARK_TRY(const governor::ImageClaim claim, fetch_image_claim(options.socket));
   crypto::SystemRandom random;
   const auto certificate = evidence::certify_identity(
       maker, root, {claim.identity, claim.first_stage}, session.clock()->now(), random);
@@ -135,21 +134,18 @@ Outcome<Exit> certify(const MakerOptions& options, const Session& session) {
   return Exit::success;
 }
 
-void add_key(CLI::App& command, MakerOptions& options) {
-  command
-      .add_option("--key", options.key,
-                  "The maker's secret key file, from `daymark charter keygen`")
-      ->required();
-  command.add_option("--out", options.out, "Certificate file to write (PEM)")->required();
+void add_certificate_options(CLI::App& command, MakerOptions& options) {
+  add_required(command, "--key", options.key,
+               "The maker's secret key file, from `daymark charter keygen`");
+  add_required(command, "--out", options.out, "Certificate file to write (PEM)");
 }
 
 }  // namespace
 
 void define_gpu_firmware_identify(CLI::App& command, Session& session) {
   auto options = std::make_shared<IdentifyOptions>();
-  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
-  CLI::Option* chain =
-      command.add_option("--chain", options->chain, "The chip's certificate (PEM)");
+  add_governor_socket(command, options->socket)->required();
+  CLI::Option* chain = command.add_option("--chain", options->chain, "The GPU's certificate (PEM)");
   CLI::Option* root =
       command.add_option("--maker-root", options->root, "The maker's root certificate (PEM)");
   chain->needs(root);
@@ -161,7 +157,7 @@ void define_gpu_firmware_identify(CLI::App& command, Session& session) {
 
 void define_gpu_maker_ca(CLI::App& command, Session& session) {
   auto options = std::make_shared<MakerOptions>();
-  add_key(command, *options);
+  add_certificate_options(command, *options);
   command.add_option("--name", options->name,
                      "Name to put in the certificate (default: the key's name)");
   command.footer("Example: daymark gpu maker ca --key keys/maker.key --out maker-ca.pem");
@@ -170,14 +166,12 @@ void define_gpu_maker_ca(CLI::App& command, Session& session) {
 
 void define_gpu_maker_certify(CLI::App& command, Session& session) {
   auto options = std::make_shared<MakerOptions>();
-  add_key(command, *options);
-  command.add_option("--maker-root", options->root, "The maker's root certificate (PEM)")
-      ->required();
-  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_certificate_options(command, *options);
+  add_required(command, "--maker-root", options->root, "The maker's root certificate (PEM)");
+  add_governor_socket(command, options->socket)->required();
   command.footer(
       "Example: daymark gpu maker certify --key maker.key --maker-root maker-ca.pem --governor "
-      "g.sock "
-      "--out chip.pem");
+      "g.sock --out chip.pem");
   session.on_run(command, [options, &session] { return certify(*options, session); });
 }
 

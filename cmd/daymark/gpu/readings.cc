@@ -1,10 +1,11 @@
-// daymark host show: the accelerators of this machine, as their drivers describe them.
+// daymark gpu readings: the accelerators of this machine, as their drivers describe them.
 #include <future>
 #include <map>
 
 #include "common/chip_peak.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -204,10 +205,10 @@ void add_chips(device::Driver& driver, const GpuPeaks& peaks, Language language,
   }
 }
 
-Outcome<Exit> show_host(const std::string& asked, const Session& session) {
+Outcome<Exit> show_host(const std::string& chosen_directory, const Session& session) {
   const std::unique_ptr<Clock> clock = session.clock();
   const Language language = session.language();
-  const installation::Directory directory(home_folder(asked));
+  const installation::Directory directory(home_folder(chosen_directory));
   DAYMARK_TRY(const GpuPeaks peaks, GpuPeaks::load(directory));
   HostReport out;
   for (const device::Vendor& vendor :
@@ -232,7 +233,7 @@ Outcome<Exit> show_host(const std::string& asked, const Session& session) {
 
 void define_gpu_readings(CLI::App& command, Session& session) {
   auto directory = std::make_shared<std::string>();
-  command.add_option("--dir", *directory, home_help);
+  add_installation_option(command, *directory);
   command.footer("Example: daymark gpu readings --json");
   session.on_run(command, [directory, &session] { return show_host(*directory, session); });
 }

@@ -1,8 +1,9 @@
-// daymark gpu release-driver and resume-driver: let go of the GPU driver for a reset or an
+// daymark gpu release-driver and resume-driver: stop using the GPU driver for a reset or an
 // upgrade.
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/phrase.h"
@@ -62,19 +63,17 @@ Outcome<Exit> run_resume_driver(const DriverReleaseOptions& options, const Sessi
 
 void define_gpu_release_driver(CLI::App& command, Session& session) {
   auto options = std::make_shared<DriverReleaseOptions>();
-  command.add_option("--dir", options->directory, home_help);
-  command
-      .add_option(
-          "--for", options->length,
-          "Time after which metering resumes, at most 24h. It is recorded as a gap in usage")
-      ->capture_default_str();
+  add_installation_option(command, options->directory);
+  add_with_default(
+      command, "--for", options->length,
+      "Time after which metering resumes, at most 24h. It is recorded as a gap in usage");
   command.footer("Example: daymark gpu release-driver --for 30m");
   session.on_run(command, [options, &session] { return run_release_driver(*options, session); });
 }
 
 void define_gpu_resume_driver(CLI::App& command, Session& session) {
   auto options = std::make_shared<DriverReleaseOptions>();
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   command.footer("Example: daymark gpu resume-driver");
   session.on_run(command, [options, &session] { return run_resume_driver(*options, session); });
 }

@@ -1,5 +1,6 @@
 // daymark gpu reseal: keeps a governor's TPM-sealed key usable after the boot state changes.
 #include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -44,8 +45,7 @@ Outcome<Exit> reseal(const ResealOptions& options, const Session& session) {
 
 void define_gpu_reseal(CLI::App& command, Session& session) {
   auto options = std::make_shared<ResealOptions>();
-  command.add_option("--governor", options->governor, "Socket of a governor that uses a TPM")
-      ->required();
+  add_required(command, "--governor", options->governor, "Socket of a governor that uses a TPM");
   command.add_option("--recovery-file", options->spare,
                      "Write a recovery file that can unseal the key after an unplanned update");
   command.footer("Example: daymark gpu reseal --governor g.sock && fwupdmgr update");

@@ -3,6 +3,7 @@
 
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
 
@@ -157,13 +158,7 @@ void add_retirement_options(CLI::App& command, const std::shared_ptr<RetireOptio
   command.add_flag("--lift-restrictions", options->lift_restrictions,
                    "Release a GPU even if it is suspended or denied its licence");
   session.add_yes_option(command);
-  command
-      .add_option("--key", options->keys,
-                  std::string("A party's signing key (repeatable; default: the keys in the local "
-                              "installation): ") +
-                      signer_help)
-      ->expected(1)
-      ->take_all();
+  add_party_keys_option(command, options->keys)->expected(1)->take_all();
   add_authority_options(command, options->authority);
   session.on_run(
       command, [options, planner, &session] { return run_retirement(*options, planner, session); });
@@ -174,7 +169,7 @@ void add_retirement_options(CLI::App& command, const std::shared_ptr<RetireOptio
 void define_gpu_retire(CLI::App& command, Session& session) {
   auto options = std::make_shared<RetireOptions>();
   CLI::Option* chips =
-      command.add_option("chips", options->chips, std::string("Each GPU's ") + chip_help);
+      command.add_option("gpus", options->chips, std::string("Each GPU's ") + chip_help);
   command.add_option("--host", options->host, "Release this host's GPUs and revoke its credential")
       ->excludes(chips);
   command.footer("Example: daymark gpu retire node7/gpu0");
@@ -188,14 +183,14 @@ void define_gpu_replace(CLI::App& command, Session& session) {
           "old", [options](const std::string& text) { options->chips = {text}; },
           std::string("The old GPU's ") + chip_help)
       ->required();
-  command.add_option("new", options->new_chip, std::string("The new GPU's ") + chip_help)
-      ->required();
+  add_required(command, "new", options->new_chip, std::string("The new GPU's ") + chip_help);
   command.footer("Example: daymark gpu replace node7/gpu0 node7/gpu8");
   add_retirement_options(command, options, replacement_plan, session);
 }
 
 void define_gpu_reinstall(CLI::App& command, Session& session) {
-  command.add_option("host", options->host, "Name of the host, which has joined again")->required();
+  auto options = std::make_shared<RetireOptions>();
+  add_required(command, "host", options->host, "Name of the host, which has joined again");
   command.footer("Example: daymark gpu reinstall node7");
   add_retirement_options(command, options, reinstallation_plan, session);
 }

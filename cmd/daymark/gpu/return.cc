@@ -1,7 +1,8 @@
-// daymark fleet return.
+// daymark gpu return: signs a record that a board was returned to its maker.
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -58,20 +59,16 @@ Outcome<Exit> sign_return(ReturnOptions options, const Session& session) {
 
 void define_gpu_return(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReturnOptions>();
-  command.add_option("serial", options->record.serial, "Serial number of the returned board")
-      ->required();
+  add_required(command, "serial", options->record.serial, "Serial number of the returned board");
   command.add_option("--successor", options->record.successor,
                      "Serial number of the replacement board");
   command.add_option("--reference", options->record.reference, "The maker's case (RMA) number");
   command.add_option("--at", options->at, "When the board was returned (RFC 3339; default: now)");
-  command
-      .add_option("--key", options->key, std::string("The owner's or the maker's ") + signer_help)
-      ->required();
+  add_key_option(command, options->key, "The owner's or the maker's key")->required();
   command.add_option("--charter", options->charter, "Charter file (default: the installation's)");
-  command.add_option("--out", options->file, "Record file to write")->required();
+  add_required(command, "--out", options->file, "Record file to write");
   command.footer(
-      "Example: daymark gpu return 1653922012345 --successor 1653922099999 --reference 'RMA "
-      "4711' "
+      "Example: daymark gpu return 1653922012345 --successor 1653922099999 --reference 'RMA 4711' "
       "--key owner.key --out gpu3.returned");
   session.on_run(command, [options, &session] { return sign_return(*options, session); });
 }

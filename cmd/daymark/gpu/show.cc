@@ -2,6 +2,7 @@
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/chip_history.h"
@@ -22,10 +23,6 @@ struct ShowOptions {
   std::string proofs;
 };
 
-std::string history_field(const nlohmann::json& object, const char* name) {
-  return sanitise(required_text_field(object, name).value_or(""));
-}
-
 std::string signers_text(const nlohmann::json& order) {
   std::string out;
   for (const auto& name : order.value("signers", nlohmann::json::array()))
@@ -35,17 +32,17 @@ std::string signers_text(const nlohmann::json& order) {
 
 std::string history_text(const std::string& chip, const nlohmann::json& record) {
   TextTable table({{.min_width = 20}, {.min_width = 8}, {}, {Align::right, 4, 1}});
-  table.add_line(fmt::format("GPU {}  {} {}", chip, history_field(record, "model"),
-                             history_field(record, "serial")));
-  if (const std::string host = history_field(record, "host"); !host.empty()) {
+  table.add_line(fmt::format("GPU {}  {} {}", chip, sanitise(text_field(record, "model")),
+                             sanitise(text_field(record, "serial"))));
+  if (const std::string host = sanitise(text_field(record, "host")); !host.empty()) {
     table.add_line(fmt::format("name: {}/{} (self-reported by the host)", host,
-                               history_field(record, "name")));
+                               sanitise(text_field(record, "name"))));
   }
   for (const nlohmann::json& order : record["orders"]) {
-    table.add_row(
-        {history_field(order, "logged_at"), history_field(order, "kind"), "entry",
-         order.contains("index") ? print_json(order["index"]) : "",
-         fmt::format("signed by {}; {}", signers_text(order), history_field(order, "proof"))});
+    table.add_row({sanitise(text_field(order, "logged_at")), sanitise(text_field(order, "kind")),
+                   "entry", order.contains("index") ? print_json(order["index"]) : "",
+                   fmt::format("signed by {}; {}", signers_text(order),
+                               sanitise(text_field(order, "proof")))});
   }
   for (const char* part : {"suspension", "denial", "gate_opening"}) {
     const nlohmann::json value = record.value(part, nlohmann::json());
@@ -82,7 +79,7 @@ Outcome<Exit> show_chip(const ShowOptions& options, const Session& session) {
 
 void define_gpu_show(CLI::App& command, Session& session) {
   auto options = std::make_shared<ShowOptions>();
-  command.add_option("chip", options->chip, std::string("The GPU's ") + chip_help)->required();
+  add_required(command, "gpu", options->chip, std::string("The GPU's ") + chip_help);
   add_authority_options(command, options->authority);
   command.add_option("--charter", options->charter,
                      "Charter file that lists the witnesses you trust (default: the charter that "

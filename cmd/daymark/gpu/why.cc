@@ -1,10 +1,11 @@
-// daymark why: explains a GPU's state, who restricted it and how to lift the restriction.
+// daymark gpu why: explains a GPU's state, who restricted it and how to lift the restriction.
 #include <algorithm>
 
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include "status/gpu_view.h"
 #include "status/phrases.h"
@@ -26,33 +27,23 @@ namespace daymark::cli {
 
 namespace {
 
-nlohmann::json record_part(const nlohmann::json& object, const char* name) {
-  return object.is_object() ? object.value(name, nlohmann::json()) : nlohmann::json();
-}
-
-std::string record_text(const nlohmann::json& object, const char* name) {
-  return sanitise(required_text_field(object, name).value_or(""));
-}
-
-UnixMillis record_time(const nlohmann::json& object, const char* name) {
-  return from_rfc3339(record_text(object, name)).value_or(UnixMillis{});
-}
-
 /// The orders for this GPU that are announced, and its suspensions that have not ended.
 nlohmann::ordered_json current_orders(const nlohmann::json& record, UnixMillis now) {
   nlohmann::ordered_json out = nlohmann::ordered_json::array();
-  const bool has_suspension = record_part(record, "suspension").is_object();
+  const bool has_suspension = json_field(record, "suspension").is_object();
   // A later suspension replaces an earlier one.
   UnixMillis latest;
-  for (const nlohmann::json& order : record_part(record, "orders")) {
-    if (record_text(order, "kind") == "suspend" && record_time(order, "until") != UnixMillis{})
-      latest = std::max(latest, record_time(order, "issued"));
+  for (const nlohmann::json& order : json_field(record, "orders")) {
+    if (text_field(order, "kind") == "suspend" &&
+        time_field(order, "until").value_or(UnixMillis{}) != UnixMillis{})
+      latest = std::max(latest, time_field(order, "issued").value_or(UnixMillis{}));
   }
-  for (const nlohmann::json& order : record_part(record, "orders")) {
-    const bool is_current = record_text(order, "kind") == "suspend"
-                                ? has_suspension && record_time(order, "until") > now &&
-                                      record_time(order, "issued") == latest
-                                : record_time(order, "binds_at") > now;
+  for (const nlohmann::json& order : json_field(record, "orders")) {
+    const bool is_current = text_field(order, "kind") == "suspend"
+                                ? has_suspension &&
+                                      time_field(order, "until").value_or(UnixMillis{}) > now &&
+                                      time_field(order, "issued").value_or(UnixMillis{}) == latest
+                                : time_field(order, "binds_at").value_or(UnixMillis{}) > now;
     if (is_current) out.push_back(nlohmann::ordered_json(order));
   }
   return out;
@@ -60,75 +51,78 @@ nlohmann::ordered_json current_orders(const nlohmann::json& record, UnixMillis n
 
 std::string attested_lines(const nlohmann::json& attestation, Language language) {
   if (!attestation.is_object()) return {};
-  const std::string time = record_text(attestation, "latest");
+  const std::string time = sanitise(text_field(attestation, "latest"));
   std::string out = time.empty() ? "" : status_phrase::reported_line.format(language, time);
   const auto table = error_table();
   const auto reason =
-      std::ranges::find(table, record_text(attestation, "reason"), &ErrorEntry::name);
+      std::ranges::find(table, sanitise(text_field(attestation, "reason")), &ErrorEntry::name);
   if (reason == table.end()) return out;
   return out + status_phrase::reason_line.format(language, sentence(reason->code, language));
 }
 
 /// A logged denial, which may not be in a batch yet, or else the newest leaf if that is a denial.
 nlohmann::json denial_of(const nlohmann::json& record) {
-  nlohmann::json logged = record_part(record, "denial_terms");
+  nlohmann::json logged = json_field(record, "denial_terms");
   if (logged.is_object()) return logged;
-  const nlohmann::json leaf = record_part(record, "leaf");
-  return record_text(leaf, "kind") == "denial" ? leaf : nlohmann::json();
+  const nlohmann::json& leaf = json_field(record, "leaf");
+  return text_field(leaf, "kind") == "denial" ? leaf : nlohmann::json();
 }
 
 std::string licence_lines(const nlohmann::json& leaf, const nlohmann::json& denial, UnixMillis now,
                           Language language) {
   std::string out;
-  if (record_text(leaf, "kind") == "licence")
-    out = status_phrase::licence_line.format(language, record_text(leaf, "not_after"));
+  if (text_field(leaf, "kind") == "licence")
+    out = status_phrase::licence_line.format(language, sanitise(text_field(leaf, "not_after")));
   if (!denial.is_object()) return out;
   return out + status_phrase::denial_line.format(
-                   language, health::denial_text(record_text(denial, "reason"),
-                                                 record_time(denial, "appeal_until"), now));
+                   language, health::denial_text(
+                                 sanitise(text_field(denial, "reason")),
+                                 time_field(denial, "appeal_until").value_or(UnixMillis{}), now));
 }
 
 /// Describes a GPU on another host. `record` is the response to GET /chips/ID. Fields that are
 /// missing or malformed are left out.
 GpuView fleet_gpu_view(const nlohmann::json& record, UnixMillis now, Language language) {
-  const nlohmann::json attestation = record_part(record, "attestation");
+  const nlohmann::json& attestation = json_field(record, "attestation");
   // The last leaf of a released GPU is a denial, although the GPU needs no licence.
-  const bool is_released = record_part(record, "released") == true;
-  const nlohmann::json leaf = is_released ? nlohmann::json() : record_part(record, "leaf");
-  const nlohmann::json suspension = record_part(record, "suspension");
-  const std::string id = record_text(record, "chip");
-  std::string state = record_text(attestation, "state");
+  const bool is_released = json_field(record, "released") == true;
+  const nlohmann::json leaf = is_released ? nlohmann::json() : json_field(record, "leaf");
+  const nlohmann::json& suspension = json_field(record, "suspension");
+  const std::string id = sanitise(text_field(record, "chip"));
+  std::string state = sanitise(text_field(attestation, "state"));
   const bool is_outdated = is_released && state != "released";
   if (is_outdated) state = "released";
   if (state.empty()) state = "no report";
   const nlohmann::json denial = is_released ? nlohmann::json() : denial_of(record);
-  const Restrictions restrictions{state, record_text(suspension, "until"), denial.is_object(), id,
-                                  record_text(attestation, "reason")};
+  const Restrictions restrictions{state, sanitise(text_field(suspension, "until")),
+                                  denial.is_object(), id,
+                                  sanitise(text_field(attestation, "reason"))};
 
   GpuView out;
   out.document = {{"chip", id},
-                  {"host", record_part(record, "host")},
-                  {"name", record_part(record, "name")},
-                  {"serial", record_part(record, "serial")},
+                  {"host", json_field(record, "host")},
+                  {"name", json_field(record, "name")},
+                  {"serial", json_field(record, "serial")},
                   {"state", state},
-                  {"reason", record_part(attestation, "reason")},
-                  {"reported_at", record_part(attestation, "latest")},
-                  {"licence", record_text(leaf, "kind") == "licence" ? leaf : nlohmann::json()},
-                  {"denial", record_text(denial, "reason")},
-                  {"appeal_until", record_part(denial, "appeal_until")},
+                  {"reason", json_field(attestation, "reason")},
+                  {"reported_at", json_field(attestation, "latest")},
+                  {"licence", text_field(leaf, "kind") == "licence" ? leaf : nlohmann::json()},
+                  {"denial", sanitise(text_field(denial, "reason"))},
+                  {"appeal_until", json_field(denial, "appeal_until")},
                   {"suspension", suspension},
                   {"orders", current_orders(record, now)},
                   {"lifted_by", remedies_of(restrictions, Language::english)}};
   out.text = status_phrase::gpu_line.format(language, id, state_label(state, language));
-  if (const std::string host = record_text(record, "host"); !host.empty())
-    out.text += status_phrase::location_line.format(language, host, record_text(record, "name"));
+  if (const std::string host = sanitise(text_field(record, "host")); !host.empty())
+    out.text +=
+        status_phrase::location_line.format(language, host, sanitise(text_field(record, "name")));
   if (!is_outdated) out.text += attested_lines(attestation, language);
   out.text += licence_lines(leaf, denial, now, language);
   if (suspension.is_object()) {
-    out.text += status_phrase::suspension_line.format(language, record_text(suspension, "from"),
-                                                      restrictions.suspended_until);
+    out.text += status_phrase::suspension_line.format(
+        language, sanitise(text_field(suspension, "from")), restrictions.suspended_until);
   }
-  if (const std::string latest = record_text(suspension, "latest_end"); !latest.empty())
+  if (const std::string latest = sanitise(text_field(suspension, "latest_end")); !latest.empty())
     out.text += status_phrase::latest_end_line.format(language, latest);
   for (const nlohmann::ordered_json& order : out.document["orders"])
     out.text += signers_line(order, language);
@@ -144,7 +138,7 @@ struct WhyOptions {
   AuthorityAccess authority;
 };
 
-/// The step at the end of the GPU's grace period, or null. The authority's forecast lacks it,
+/// The change at the end of the GPU's grace period, or null. The authority's forecast lacks it,
 /// because it assumes that the GPU meets its terms.
 nlohmann::json grace_end_of(const governor::Status& status,
                             const Outcome<authority::AuthorityClient>& server, UnixMillis now) {
@@ -173,7 +167,7 @@ nlohmann::json grace_end_of(const governor::Status& status,
             text.format(Language::traditional_chinese, date)}}};
 }
 
-/// Appends the GPU's dated steps, unless no charter applies to it.
+/// Appends the GPU's upcoming changes, unless no charter applies to it.
 void add_future(GpuView& view, const Outcome<authority::AuthorityClient>& server,
                 const std::string& id, Language language, const nlohmann::json& grace_end = {}) {
   const Json& state = view.document["state"];
@@ -270,27 +264,23 @@ Outcome<Exit> why(const WhyOptions& options, const Session& session) {
   if (is_untranslated || failure.error.code == errc::authority_refused)
     return std::unexpected(own.error());
   if (!is_unknown) return explained;
-  std::string names;
-  for (const installation::ContextChip& chip : home->chips)
-    names += (names.empty() ? "" : ", ") + chip.name;
-  return refuse(errc::usage_wrong, {}, failure.detail + " This machine has " + names + ".");
+  return refuse(errc::usage_wrong, {},
+                failure.detail + " This machine has " + gpu_names(home->chips) + ".");
 }
 
 }  // namespace
 
 void define_gpu_why(CLI::App& command, Session& session) {
-  auto asked = std::make_shared<WhyOptions>();
-  command
-      .add_option("chip", asked->chip,
-                  "The GPU's name, HOST/NAME, serial number, or at least four digits of its ID")
-      ->required();
-  command.add_option("--governor", asked->socket,
+  auto options = std::make_shared<WhyOptions>();
+  add_required(command, "gpu", options->chip,
+               "The GPU's name, HOST/NAME, serial number, or at least four digits of its ID");
+  command.add_option("--governor", options->socket,
                      "Path of the governor's socket (default: from the local installation)");
-  add_authority_options(command, asked->authority,
+  add_authority_options(command, options->authority,
                         "URL of the authority, to look up orders and the GPUs of other hosts");
   command.footer("Example: daymark gpu why gpu0");
-  session.on_run(command, [asked, &session] {
-    return localised_outcome(session.language(), why(*asked, session));
+  session.on_run(command, [options, &session] {
+    return localised_outcome(session.language(), why(*options, session));
   });
 }
 

@@ -5,6 +5,7 @@
 
 #include "common/amending.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include "common/proposing.h"
 #include <fmt/format.h>
@@ -345,12 +346,7 @@ Outcome<Exit> decline_inbox_item(const InboxOptions& options, const Session& ses
 }
 
 void add_inbox_options(CLI::App& command, InboxOptions& options) {
-  command
-      .add_option("--key", options.keys,
-                  std::string("A party's key or spare key (repeatable; default: the keys in the "
-                              "local installation): ") +
-                      signer_help)
-      ->allow_extra_args(false);
+  add_party_keys_option(command, options.keys)->allow_extra_args(false);
   command.add_option("--charter", options.charter,
                      "A charter of the fleet that you trust, from which the charter in force is "
                      "proved (default: the local installation's)");
@@ -359,37 +355,32 @@ void add_inbox_options(CLI::App& command, InboxOptions& options) {
 
 }  // namespace
 
-void add_inbox(CLI::App& app, Session& session) {
+void define_inbox(CLI::App& command, Session& session) {
   auto options = std::make_shared<InboxOptions>();
-  CLI::App* family =
-      app.add_subcommand("inbox", "List, sign or decline what is waiting for your signature");
-  family->require_subcommand(0, 1);
-  family->add_flag("--all", options->all, "Also list the items that you have declined");
-  add_inbox_options(*family, *options);
-  family->footer("Example: daymark inbox --key owner.key");
-  family->final_callback([family, options, &session] {
-    if (!family->get_subcommands().empty()) return;
+  command.require_subcommand(0, 1);
+  command.add_flag("--all", options->all, "Also list the items that you have declined");
+  add_inbox_options(command, *options);
+  command.footer("Example: daymark inbox --key owner.key");
+  command.final_callback([&command, options, &session] {
+    if (!command.get_subcommands().empty()) return;
     session.run([&] { return list_inbox(*options, session); });
   });
-
-  CLI::App* show = family->add_subcommand("show", "Explain what an item does, and when");
-  show->add_option("id", options->id, "The item's ID, or its first digits")->required();
+  CLI::App* show = command.add_subcommand("show", "Explain what an item does, and when");
+  add_required(*show, "id", options->id, "The item's ID, or its first digits");
   add_inbox_options(*show, *options);
   show->footer("Example: daymark inbox show 4f1c --key owner.key");
   session.on_run(*show, [options, &session] { return show_inbox_item(*options, session); });
-
-  CLI::App* sign = family->add_subcommand(
+  CLI::App* sign = command.add_subcommand(
       "sign", "Sign items. The authority submits each one when its quorum is met");
-  sign->add_option("ids", options->ids, "The items' IDs, each with all 64 digits")->required();
+  add_required(*sign, "ids", options->ids, "The items' IDs, each with all 64 digits");
   add_end_fence_option(*sign, options->ends_fence);
   session.add_yes_option(*sign);
   add_inbox_options(*sign, *options);
   sign->footer("Example: daymark inbox sign 4f1c… --key owner.key");
   session.on_run(*sign, [options, &session] { return sign_inbox_items(*options, session); });
-
-  CLI::App* decline = family->add_subcommand(
+  CLI::App* decline = command.add_subcommand(
       "decline", "Decline to sign an item. The other parties can still sign it");
-  decline->add_option("id", options->id, "The item's ID, or its first digits")->required();
+  add_required(*decline, "id", options->id, "The item's ID, or its first digits");
   add_inbox_options(*decline, *options);
   decline->footer("Example: daymark inbox decline 4f1c --key owner.key");
   session.on_run(*decline, [options, &session] { return decline_inbox_item(*options, session); });

@@ -1,8 +1,9 @@
-// daymark login: saves how this machine reaches a fleet, and with which key or credential.
+// daymark login: saves a fleet's address, and the key or credential to use with it.
 #include "daymark/node/installation/login.h"
 
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include <fmt/format.h>
 
@@ -105,9 +106,8 @@ void define_login(CLI::App& command, Session& session) {
   command.add_option("--fingerprint", request.fingerprint,
                      "Fingerprint of the fleet's first charter, as printed by `daymark up` "
                      "(default: the saved one)");
-  CLI::Option* key = command.add_option(
-      "--key", request.key,
-      std::string("A party's key, of which only the name is saved: ") + signer_help);
+  CLI::Option* key =
+      add_key_option(command, request.key, "A party's key, of which only the name is saved");
   command.add_option("--credential", request.credential, "Credential file, in place of a key")
       ->excludes(key);
   command.add_option("--tls-pin", request.tls_pin,
@@ -115,7 +115,7 @@ void define_login(CLI::App& command, Session& session) {
   command.add_option(
       "--tls-ca", request.tls_ca,
       "File of CA certificates to trust, or system (default: the saved trust, or system)");
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   command.footer(
       "Example: daymark login https://fleet.example.org --fingerprint 3f9a… --key owner.key");
   session.on_run(command, [options, &session] { return log_in(*options, session); });

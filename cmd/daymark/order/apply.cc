@@ -5,6 +5,7 @@
 #include "common/commands.h"
 #include "common/governor_access.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "order/order_files.h"
 #include <fmt/format.h>
 
@@ -94,7 +95,7 @@ Outcome<Exit> apply_resume(const OrderApplyOptions& options, const Session& sess
 
 void define_order_apply(CLI::App& command, Session& session) {
   auto options = std::make_shared<OrderApplyOptions>();
-  command.add_option("file", options->file, "Order file")->required();
+  add_required(command, "file", options->file, "Order file");
   add_governor_options(command, options->governor);
   command.footer("Example: daymark order apply resume.order");
   session.on_run(command, [options, &session] { return apply_resume(*options, session); });

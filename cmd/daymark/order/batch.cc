@@ -2,6 +2,7 @@
 // licence or the denial of one GPU.
 #include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include "order/order_files.h"
 #include <fmt/format.h>
 
@@ -128,19 +129,17 @@ Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& term
 
 void define_order_batch(CLI::App& command, Session& session) {
   auto options = std::make_shared<BatchOptions>();
-  command
-      .add_option("terms", options->terms,
-                  "JSON file of licence terms (see docs/reference/http-api.md)")
-      ->required();
+  add_required(command, "terms", options->terms,
+               "JSON file of licence terms (see docs/reference/http-api.md)");
   add_authority_options(command, options->authority);
-  command.add_option("--out", options->file, "Order file to write")->required();
+  add_required(command, "--out", options->file, "Order file to write");
   command.footer("Example: daymark order batch terms.json --authority URL --out batch.order");
   session.on_run(command, [options, &session] { return batch(*options, session); });
 }
 
 void define_order_leaves(CLI::App& command, Session& session) {
   auto options = std::make_shared<BatchOptions>();
-  command.add_option("file", options->file, "Order file of the batch")->required();
+  add_required(command, "file", options->file, "Order file of the batch");
   add_authority_options(command, options->authority);
   command.footer("Example: daymark order leaves batch.order --authority URL --credential s.cred");
   session.on_run(command, [options, &session] { return leaves(*options, session); });

@@ -9,6 +9,7 @@
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include "common/proposing.h"
 #include "common/signers.h"
@@ -32,6 +33,7 @@ struct DraftOptions {
   AuthorityAccess authority;
   std::string charter;  ///< A charter file, to draft without the authority.
   std::vector<std::string> chips;
+  bool is_for_all = false;  ///< --all
   std::string reason;
   std::string lasting;
   std::string confirms;
@@ -108,7 +110,7 @@ Outcome<Digest> image_digest(const DraftOptions& options) {
 Outcome<client::FirmwareRelease> parse_firmware_options(const DraftOptions& options) {
   constexpr std::size_t attestation_size_max = 1024;
   if (options.attestations.size() != 2) {
-    return refuse(errc::usage_wrong, "--attestation",
+    return refuse(errc::usage_wrong, "--build-attestation",
                   "A firmware order needs two attestations from different parties that built the "
                   "image. Create them with `daymark gpu firmware attest`.");
   }
@@ -212,8 +214,10 @@ Outcome<Exit> draft_order(const DraftOptions& options, const Session& session) {
   return Exit::success;
 }
 
-/// Builds licence terms from the options. Other terms are unrestricted.
-Outcome<std::string> plain_terms(const DraftOptions& options) {
+/// Reads the terms file, or builds terms from the options, which leave everything else
+/// unrestricted.
+Outcome<std::string> licence_terms(const DraftOptions& options) {
+  if (!options.terms.empty()) return read_text(options.terms, 1UL << 20);
   if (options.lasting.empty()) {
     return refuse(
         errc::usage_wrong, "--for",
@@ -224,10 +228,6 @@ Outcome<std::string> plain_terms(const DraftOptions& options) {
                              {"allowance_teraops", options.allowance},
                              {"cluster_max", options.cluster}};
   return print_json(terms);
-}
-
-Outcome<std::string> licence_terms(const DraftOptions& options) {
-  return options.terms.empty() ? plain_terms(options) : read_text(options.terms, 1UL << 20);
 }
 
 Outcome<Exit> draft_proposed(DraftOptions options, const Session& session) {
@@ -270,27 +270,148 @@ void add_firmware_options(CLI::App& command, DraftOptions& options) {
   command.add_option("--image", options.image, "Image file to approve (firmware orders)");
   command.add_option("--digest", options.digest,
                      "SHA-256 of the image, instead of --image (firmware orders)");
-  command.add_option("--version", options.version,
+  command.add_option("--image-version", options.version,
                      "Version number, which must increase with every image (firmware orders)");
   command.add_option("--commit", options.commit,
                      "Source commit that the image was built from (firmware orders)");
   command.add_option(
-      "--attestation", options.attestations,
+      "--build-attestation", options.attestations,
       "Build attestation from `daymark gpu firmware attest`. Give two, from different "
       "parties (firmware orders)");
 }
 
+void add_common_order_options(CLI::App& command, DraftOptions& options) {
+  add_authority_options(command, options.authority);
+  command.add_option("--reason", options.reason, "Reason, visible to all who may read the order");
+  command.add_option("--expires", options.expires,
+                     "How long the order may take to reach the log, at most 14d (default: 2h for a "
+                     "file, 7d for a proposal, and 1d for a proposed suspension)");
+  command.add_option(
+      "--not-before", options.not_before,
+      "Earliest time at which the order takes effect, for example 2027-01-31T12:00:00Z");
+}
+
+/// `what` says what --for applies to.
+void add_suspend_options(CLI::App& command, DraftOptions& options, const std::string& what) {
+  command.add_option("--for", options.lasting, "Duration of " + what + ", such as 12h");
+  command
+      .add_option(
+          "--confirms", options.confirms,
+          "Hash of an appeal. The order confirms the suspension that was appealed (suspend orders)")
+      ->excludes("--for");
+}
+
+/// Returns --charter.
+CLI::Option* add_resume_options(CLI::App& command, DraftOptions& options) {
+  command.add_flag("--denials", options.ends_denials,
+                   "End denials instead of suspensions (resume orders)");
+  return command
+      .add_option("--charter", options.charter,
+                  "File of the charter in force, to draft without the authority (resume orders)")
+      ->excludes("--authority");
+}
+
+void add_licence_options(CLI::App& command, DraftOptions& options) {
+  command.add_option("terms", options.terms,
+                     "JSON file of licence terms, instead of --for (license orders; see "
+                     "docs/reference/settings.md)");
+  add_with_default(command, "--cluster", options.cluster,
+                   "Maximum number of GPUs that may work together (license orders)");
+  add_with_default(command, "--allowance", options.allowance,
+                   "Compute allowance per GPU, in units of 10^12 operations (license orders)");
+}
+
+/// Adds the action and the options that `gpu suspend` and `gpu resume` share. Returns the options
+/// that the action reads.
+DraftOptions& add_gpu_order(CLI::App& command, const char* kind, Session& session) {
+  auto options = std::make_shared<DraftOptions>();
+  options->kind = kind;
+  CLI::Option* gpus =
+      command.add_option("gpus", options->chips, std::string("Each GPU's ") + chip_help);
+  command.add_flag("--all", options->is_for_all, "Apply the order to the whole fleet")
+      ->excludes(gpus);
+  add_common_order_options(command, *options);
+  CLI::Option* out = command.add_option(
+      "--out", options->out, "Write the unsigned order to this file instead of proposing it");
+  add_party_keys_option(command, options->keys)->allow_extra_args(false)->excludes(out);
+  command.callback([options, out, &session] {
+    // An order that names no GPU applies to the whole fleet.
+    if (options->chips.empty() && !options->is_for_all)
+      throw CLI::RequiredError("one of gpus, --all");
+    options->propose = out->count() == 0;
+    session.run([&] { return draft(*options, session); });
+  });
+  return *options;
+}
+
 }  // namespace
+
+void define_order_draft(CLI::App& command, Session& session) {
+  auto options = std::make_shared<DraftOptions>();
+  add_required(command, "kind", options->kind,
+               "Kind of order. A license order sets limits, such as the size of a cluster")
+      ->check(CLI::IsMember(
+          {"suspend", "resume", "release", "policy", "firmware", "amend", "transfer", "license"}));
+  CLI::Option* out =
+      command.add_option("--out", options->out, "Order file to write (required without --propose)");
+  CLI::Option* propose =
+      command
+          .add_flag(
+              "--propose", options->propose,
+              "Post the order for the parties to sign with `daymark inbox`, or submit it if the "
+              "keys are a quorum. A proposed suspension starts one notice period after --expires")
+          ->excludes(out);
+  add_party_keys_option(command, options->keys)->allow_extra_args(false)->needs(propose);
+  command.add_option(
+      "--gpu", options->chips,
+      "GPUs that the order applies to, each by name, host/name, serial number or chip ID prefix "
+      "(default: the whole fleet; required for release and transfer)");
+  add_suspend_options(command, *options, "the licences or the suspension");
+  add_licence_options(command, *options);
+  add_common_order_options(command, *options);
+  add_resume_options(command, *options)->excludes(propose);
+  command.add_option("--programs", options->programs,
+                     "List from `daymark gate approve` (policy orders)");
+  command.add_option(
+      "--until", options->until,
+      "Time at which a policy ends, in RFC 3339 format (default: 90 days after it takes effect)");
+  add_firmware_options(command, *options);
+  command.add_option("--new-charter", options->new_charter, "New charter (amend, transfer)");
+  command.add_option(
+      "--new-owner-key", options->new_owner_key,
+      "The new owner's signing key, which consents to the transfer (transfer orders)");
+  add_end_fence_option(command, options->ends_fence);
+  command.footer(
+      "Example: daymark order draft license --for 30d --cluster 64 --propose\n"
+      "This proposes that at most 64 GPUs may work together. The limit takes effect only after "
+      "enough parties have signed it with `daymark inbox`.\n"
+      "To stop GPUs for a time, use `daymark gpu suspend`.");
+  command.callback([options, out, &session] {
+    if (!options->propose && out->count() == 0) throw CLI::RequiredError("--out");
+    session.run([&] { return draft(*options, session); });
+  });
+}
+
+void define_gpu_suspend(CLI::App& command, Session& session) {
+  add_suspend_options(command, add_gpu_order(command, "suspend", session), "the suspension");
+  command.footer(
+      "Example: daymark gpu suspend node7/gpu0 --for 12h --reason 'export review'\n"
+      "The other parties sign with `daymark inbox`. If your keys are a quorum, the order is "
+      "submitted. A proposed suspension starts one notice period after --expires.");
+}
+
+void define_gpu_resume(CLI::App& command, Session& session) {
+  add_resume_options(command, add_gpu_order(command, "resume", session))->needs("--out");
+  command.footer(
+      "Example: daymark gpu resume node7/gpu0 --reason 'review complete'\n"
+      "The other parties sign with `daymark inbox`. If your keys are a quorum, the order is "
+      "submitted.");
+}
 
 void define_order_propose(CLI::App& command, Session& session) {
   auto options = std::make_shared<ProposeOptions>();
-  command.add_option("file", options->file, "Order file")->required();
-  command
-      .add_option("--key", options->keys,
-                  std::string("Sign with this key first (repeatable; default: the keys in the "
-                              "local installation): ") +
-                      signer_help)
-      ->allow_extra_args(false);
+  add_required(command, "file", options->file, "Order file");
+  add_party_keys_option(command, options->keys)->allow_extra_args(false);
   add_end_fence_option(command, options->ends_fence);
   session.add_yes_option(command);
   add_authority_options(command, options->authority);

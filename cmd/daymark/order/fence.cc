@@ -5,6 +5,7 @@
 #include "common/arguments.h"
 #include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include "locate/fleet.h"
 #include <fmt/format.h>
 
@@ -131,9 +132,9 @@ Outcome<FenceInputs> fence_inputs_of(const FenceOptions& options, const geo::Bor
   return out;
 }
 
-/// Writes the map, if one is asked for.
-Outcome<void> draw(const FenceOptions& options, const geo::Borders& borders,
-                   const report::MapScene& scene) {
+/// Writes the map for --svg.
+Outcome<void> write_fence_map(const FenceOptions& options, const geo::Borders& borders,
+                              const report::MapScene& scene) {
   if (options.svg.empty()) return {};
   return write_text(options.svg, report::map_svg(scene, borders));
 }
@@ -223,7 +224,7 @@ Outcome<Exit> compile(const FenceOptions& options, const Session& session) {
               locate::load_matrix(options.law_nodes, options.law_rtt));
   const locate::PathLaw law(mesh);
   DAYMARK_TRY(const locate::CompiledFence fence, locate::compile_fence(task, law));
-  DAYMARK_CHECK(draw(options, borders, report::scene_of_fence(fence, task)));
+  DAYMARK_CHECK(write_fence_map(options, borders, report::scene_of_fence(fence, task)));
   FenceReport report = fence_report_of(fence, task);
   if (fence.holds() && inputs.charter.empty()) {
     report.json["fence"] = locate::fence_field({fence, task, inputs.zone});
@@ -249,7 +250,7 @@ Outcome<Exit> plan(const FenceOptions& options, const Session& session) {
               locate::load_matrix(options.law_nodes, options.law_rtt));
   DAYMARK_TRY(const locate::FencePlan plan,
               locate::plan_fence(task, locate::PathLaw(mesh), options.cost));
-  DAYMARK_CHECK(draw(options, borders, report::scene_of_plan(plan, task)));
+  DAYMARK_CHECK(write_fence_map(options, borders, report::scene_of_plan(plan, task)));
   session.print_text(locate::to_json(plan, task), locate::to_text(plan, task));
   return Exit::success;
 }
@@ -308,27 +309,22 @@ void add_common_options(CLI::App& command, const std::shared_ptr<FenceOptions>& 
                      "(default: the data shipped with Daymark)");
   command.add_option("--law-rtt", options->law_rtt,
                      "CSV file of round-trip times between the reference nodes");
-  command
-      .add_option("--speed", options->speed,
-                  "Maximum one-way signal speed: fiber, light, or a number in km per ms")
-      ->capture_default_str();
+  add_with_default(command, "--speed", options->speed,
+                   "Maximum one-way signal speed: fiber, light, or a number in km per ms");
   command
       .add_option("--faults", options->faults,
                   "Number of beacon operators that may be dishonest (default: the charter's with "
                   "--fleet, otherwise 1)")
       ->check(CLI::Range(0, 8));
-  command
-      .add_option("--fail-at-most", options->fail_percent,
-                  "Maximum percentage of the time for which an honest GPU may fail the geofence")
-      ->check(CLI::Range(0.0, 100.0))
-      ->capture_default_str();
-  command
-      .add_option("--age", options->age_s,
-                  "Maximum age of a beacon receipt, in seconds. Hosts measure often enough for the "
-                  "default; hosts of format version 2 need 3700")
-      ->check(CLI::Range(0.0, 1e6))
-      ->capture_default_str();
-  command.add_option("--svg", options->svg, "Write an SVG map to this file");
+  add_with_default(command, "--fail-at-most", options->fail_percent,
+                   "Maximum percentage of the time for which an honest GPU may fail the geofence")
+      ->check(CLI::Range(0.0, 100.0));
+  add_with_default(
+      command, "--age", options->age_s,
+      "Maximum age of a beacon receipt, in seconds. Hosts measure often enough for the "
+      "default; hosts of format version 2 need 3700")
+      ->check(CLI::Range(0.0, 1e6));
+  add_svg_option(command, options->svg, "a map");
   command.add_option("--borders", options->borders,
                      "File of country borders (default: the data shipped with Daymark)");
 }
@@ -369,7 +365,7 @@ void define_order_fence_compile(CLI::App& command, Session& session) {
 void define_order_fence_plan(CLI::App& command, Session& session) {
   auto options = std::make_shared<FenceOptions>();
   add_common_options(command, options);
-  command.add_option("--cost", options->cost, "Cost of one beacon")->capture_default_str();
+  add_with_default(command, "--cost", options->cost, "Cost of one beacon");
   command.footer(
       "Example: daymark order fence plan --country DE --sites s.csv --beacons b.csv --cost 20000");
   command.callback([options, &session] {

@@ -6,6 +6,7 @@
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include "common/phrases.h"
 #include "common/signers.h"
@@ -22,23 +23,9 @@ namespace daymark::cli {
 
 namespace {
 
-/// A charter from a file, or the one in force at the authority.
-struct CharterOption {
-  std::string file;
-  AuthorityAccess authority;
-
-  void add_to(CLI::App& command) {
-    CLI::Option* const by_file = command.add_option("--charter", file, "Charter file");
-    add_authority_options(command, authority,
-                          "URL of the authority to fetch the charter from, instead of --charter")
-        ->excludes(by_file);
-  }
-
-  [[nodiscard]] Outcome<std::vector<Byte>> read() const { return load_charter(file, authority); }
-};
-
 struct FindingOptions {
-  CharterOption charter;
+  std::string charter;
+  AuthorityAccess authority;
   std::string file;
   std::string chip;
   std::string code;
@@ -59,8 +46,8 @@ UnixMillis second_of(UnixMillis time) {
   return {time.value / 1000 * 1000};
 }
 
-Outcome<void> note_evidence(const std::vector<std::string>& files, order::EvidenceKind kind,
-                            order::FindingNotice& notice) {
+Outcome<void> add_evidence(const std::vector<std::string>& files, order::EvidenceKind kind,
+                           order::FindingNotice& notice) {
   for (const std::string& file : files) {
     DAYMARK_TRY(const std::vector<Byte> bytes, read_file(file));
     notice.evidence.push_back({kind, crypto::sha256(bytes)});
@@ -69,7 +56,7 @@ Outcome<void> note_evidence(const std::vector<std::string>& files, order::Eviden
 }
 
 Outcome<Exit> draft_finding(const FindingOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, options.charter.read());
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   order::FindingNotice notice;
   notice.fleet = charter.fleet;
@@ -79,12 +66,12 @@ Outcome<Exit> draft_finding(const FindingOptions& options, const Session& sessio
   DAYMARK_TRY(const Millis within, duration_argument("--answer-within", options.answer_within));
   notice.answer_until = notice.issued + within;
   if (!options.chip.empty()) {
-    DAYMARK_TRY(notice.chip, resolve_chip(options.chip, options.charter.authority));
+    DAYMARK_TRY(notice.chip, resolve_chip(options.chip, options.authority));
   }
-  DAYMARK_CHECK(note_evidence(options.attestations, order::EvidenceKind::attestation, notice));
-  DAYMARK_CHECK(note_evidence(options.receipts, order::EvidenceKind::receipt, notice));
-  DAYMARK_CHECK(note_evidence(options.verdicts, order::EvidenceKind::verdict, notice));
-  DAYMARK_CHECK(note_evidence(options.others, order::EvidenceKind::other, notice));
+  DAYMARK_CHECK(add_evidence(options.attestations, order::EvidenceKind::attestation, notice));
+  DAYMARK_CHECK(add_evidence(options.receipts, order::EvidenceKind::receipt, notice));
+  DAYMARK_CHECK(add_evidence(options.verdicts, order::EvidenceKind::verdict, notice));
+  DAYMARK_CHECK(add_evidence(options.others, order::EvidenceKind::other, notice));
   const std::vector<Byte> bytes = order::write_notice(notice);
   if (const auto parsed = order::parse_notice(bytes); !parsed) {
     const Outcome<void> checked = client::check_notice(notice, charter);
@@ -113,9 +100,9 @@ Outcome<Exit> answer_finding(const FindingOptions& options, const Session& sessi
   return Exit::success;
 }
 
-/// Reads a decided finding, or decides the notice that the file contains.
-Outcome<order::FindingFile> decided_in(const FindingOptions& options, const order::Charter& charter,
-                                       Clock& clock) {
+/// Reads a decided finding, or adds the decision if the file contains only a notice.
+Outcome<order::FindingFile> read_or_decide(const FindingOptions& options,
+                                           const order::Charter& charter, Clock& clock) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.file, order::finding_file_size_max));
   const auto notice = order::parse_notice_file(bytes);
   if (!notice) return about(order::parse_finding_file(bytes), options.file);
@@ -150,16 +137,15 @@ std::string finding_text(const order::Finding& finding) {
                            to_rfc3339(finding.decision.appeal_until));
 }
 
-Outcome<Exit> sign_one(const FindingOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, options.charter.read());
+Outcome<Exit> sign_finding_file(const FindingOptions& options, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  DAYMARK_TRY(order::FindingFile file, decided_in(options, charter, *session.clock()));
+  DAYMARK_TRY(order::FindingFile file, read_or_decide(options, charter, *session.clock()));
   DAYMARK_TRY(const order::Finding finding, about(order::read_finding(file), options.file));
   OrderSummary consequences;
   if (finding.decision.denies) {
-    const Outcome<authority::AuthorityClient> server = options.charter.file.empty()
-                                                           ? client_of(options.charter.authority)
-                                                           : no_authority(session.language());
+    const Outcome<authority::AuthorityClient> server =
+        options.charter.empty() ? client_of(options.authority) : no_authority(session.language());
     consequences = consequences_of_finding(server, file, charter, session.language());
   }
   session.show(finding_text(finding) + consequences.text);
@@ -180,22 +166,22 @@ Outcome<Exit> sign_one(const FindingOptions& options, const Session& session) {
 
 Outcome<Exit> submit_finding(const FindingOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.file, order::finding_file_size_max));
-  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.charter.authority));
+  DAYMARK_TRY(const authority::AuthorityClient client, client_of(options.authority));
   DAYMARK_TRY(const std::string answer, client.submit_finding(bytes));
-  DAYMARK_TRY(const auto said, about(parse_json(answer), "authority"));
-  session.print_text(answer, fmt::format("finding {} was logged at {}", said.value("hash", ""),
-                                         said.value("logged_at", "")));
+  DAYMARK_TRY(const auto reply, about(parse_json(answer), "authority"));
+  session.print_text(answer, fmt::format("finding {} was logged at {}", reply.value("hash", ""),
+                                         reply.value("logged_at", "")));
   return Exit::success;
 }
 
 /// Shows a finding from a file, or a logged one after verifying its proof.
 Outcome<Exit> show_finding(const FindingOptions& options, const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> encoded, options.charter.read());
+  DAYMARK_TRY(const std::vector<Byte> encoded, load_charter(options.charter, options.authority));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   order::FindingFile file;
   std::string logged;
   if (const auto hash = from_hex_fixed<32>(options.file)) {
-    DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.charter.authority));
+    DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
     DAYMARK_TRY(client::LoggedFinding fetched, client::fetch_finding(server, *hash, charter));
     logged = to_rfc3339(fetched.logged_at);
     file = std::move(fetched.file);
@@ -226,71 +212,63 @@ Outcome<Exit> show_finding(const FindingOptions& options, const Session& session
 
 void define_order_finding_draft(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  options->charter.add_to(command);
+  add_charter_source(command, options->charter, options->authority);
   command.add_option("--gpu", options->chip,
                      std::string("The GPU's ") + chip_help + " (default: the whole fleet)");
-  command.add_option("--code", options->code, "Short name of the rule, for example fence.left")
-      ->required();
-  command.add_option("--rule", options->rule, "The rule, written as a sentence")->required();
+  add_required(command, "--code", options->code, "Short name of the rule, for example fence.left");
+  add_required(command, "--rule", options->rule, "The rule, written as a sentence");
   command.add_option("--attestation", options->attestations,
                      "Attestation file to cite as evidence");
   command.add_option("--receipt", options->receipts, "Beacon receipt file to cite as evidence");
   command.add_option("--verdict", options->verdicts, "Verdict file to cite as evidence");
   command.add_option("--evidence", options->others, "Any other file to cite as evidence");
-  command.add_option("--answer-within", options->answer_within, "How long the owner has to answer")
-      ->capture_default_str();
-  command.add_option("--out", options->file, "Notice file to write")->required();
+  add_with_default(command, "--answer-within", options->answer_within,
+                   "How long the owner has to answer");
+  add_required(command, "--out", options->file, "Notice file to write");
   command.footer(
       "Example: daymark order finding draft --charter c.charter --gpu 5c… --code fence.left --rule "
-      "'The "
-      "GPU left its geofence.' --verdict v.json --out n.finding");
+      "'The GPU left its geofence.' --verdict v.json --out n.finding");
   session.on_run(command, [options, &session] { return draft_finding(*options, session); });
 }
 
 void define_order_finding_sign(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  command.add_option("file", options->file, "Notice or finding file")->required();
-  command
-      .add_option("--key", options->keys, std::string("Signing key (repeatable): ") + signer_help)
-      ->required();
+  add_required(command, "file", options->file, "Notice or finding file");
+  add_key_option(command, options->keys, "Signing key (repeatable)")->required();
   command.add_option("--decision", options->decision,
                      "Text of the decision. The first signer must provide it");
   command.add_flag("--dismiss", options->dismiss,
                    "Dismiss the case, so that the finding can't be used to deny a licence");
-  command.add_option("--appeal-within", options->appeal_within, "How long the owner has to appeal")
-      ->capture_default_str();
-  options->charter.add_to(command);
+  add_with_default(command, "--appeal-within", options->appeal_within,
+                   "How long the owner has to appeal");
+  add_charter_source(command, options->charter, options->authority);
   session.add_yes_option(command);
   command.footer(
       "Example: daymark order finding sign n.finding --key maker.key --charter c.charter");
-  session.on_run(command, [options, &session] { return sign_one(*options, session); });
+  session.on_run(command, [options, &session] { return sign_finding_file(*options, session); });
 }
 
 void define_order_finding_answer(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  command.add_option("file", options->file, "Notice file")->required();
-  command
-      .add_option("--key", options->keys, std::string("The owner's signing key: ") + signer_help)
-      ->required()
-      ->expected(1);
-  command.add_option("--text", options->text, "Text of the owner's answer")->required();
+  add_required(command, "file", options->file, "Notice file");
+  add_key_option(command, options->keys, "The owner's signing key")->required()->expected(1);
+  add_required(command, "--text", options->text, "Text of the owner's answer");
   command.footer("Example: daymark order finding answer n.finding --key owner.key --text '…'");
   session.on_run(command, [options, &session] { return answer_finding(*options, session); });
 }
 
 void define_order_finding_submit(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  command.add_option("file", options->file, "Finding file")->required();
-  add_authority_options(command, options->charter.authority);
+  add_required(command, "file", options->file, "Finding file");
+  add_authority_options(command, options->authority);
   command.footer("Example: daymark order finding submit n.finding --authority URL");
   session.on_run(command, [options, &session] { return submit_finding(*options, session); });
 }
 
 void define_order_finding_show(CLI::App& command, Session& session) {
   auto options = std::make_shared<FindingOptions>();
-  command.add_option("file", options->file, "Finding file, or the hash of a logged finding")
-      ->required();
-  options->charter.add_to(command);
+  add_required(command, "file", options->file, "Finding file, or the hash of a logged finding");
+  add_charter_source(command, options->charter, options->authority);
   command.footer("Example: daymark order finding show 4f… --authority URL");
   session.on_run(command, [options, &session] { return show_finding(*options, session); });
 }

@@ -7,6 +7,7 @@
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/order_summary.h"
 #include "common/phrases.h"
 #include "common/signers.h"
@@ -17,7 +18,6 @@
 #include "daymark/authority/client/order_lookup.h"
 #include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/protocol/errors.h"
-#include "daymark/authority/protocol/leaf_list.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -25,9 +25,7 @@
 #include "daymark/order/appeal.h"
 #include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
-#include "daymark/order/content_writer.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/leaf.h"
 #include "daymark/order/order_file.h"
 #include "daymark/order/reviewed_signing.h"
 
@@ -280,28 +278,16 @@ Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
   return Exit::success;
 }
 
-void add_charter_source(CLI::App& command, SignOptions& options) {
-  CLI::Option* file = command.add_option("--charter", options.charter, "Charter file");
-  CLI::Option* url =
-      add_authority_options(command, options.authority,
-                            "URL of the authority to fetch the charter from, instead of --charter");
-  file->excludes(url);
-  command.callback([file, url] {
-    if (file->count() + url->count() == 0) throw CLI::RequiredError("--charter or --authority");
-  });
-}
-
 }  // namespace
 
 void define_order_appeal(CLI::App& command, Session& session) {
   auto options = std::make_shared<AppealOptions>();
-  command.add_option("order", options->order, "Hash of the suspension order, or its first digits")
-      ->required();
+  add_required(command, "order", options->order,
+               "Hash of the suspension order, or its first digits");
   add_authority_options(command, options->authority);
-  command.add_option(
-      "--key", options->key,
-      std::string("The owner's signing key (default: that of `daymark login`): ") + signer_help);
-  command.add_option("--text", options->text, "Text of the appeal, which is public")->required();
+  add_key_option(command, options->key,
+                 "The owner's signing key (default: that of `daymark login`)");
+  add_required(command, "--text", options->text, "Text of the appeal, which is public");
   command.add_option("--charter", options->charter,
                      "Charter file (default: fetch the charter from the authority)");
   command.add_option("--out", options->out,
@@ -315,24 +301,21 @@ void define_order_appeal(CLI::App& command, Session& session) {
 
 void define_order_sign(CLI::App& command, Session& session) {
   auto options = std::make_shared<SignOptions>();
-  command.add_option("file", options->file, "Order file")->required();
-  command
-      .add_option("--key", options->keys, std::string("Signing key (repeatable): ") + signer_help)
-      ->required();
-  add_charter_source(command, *options);
+  add_required(command, "file", options->file, "Order file");
+  add_key_option(command, options->keys, "Signing key (repeatable)")->required();
+  add_charter_source(command, options->charter, options->authority);
   command.add_flag("--without-leaves", options->without_leaves,
                    "Sign a licence batch without checking its licences and denials, because "
                    "someone else has reviewed them");
   session.add_yes_option(command);
   command.footer("Example: daymark order sign s.order --key owner.key --charter c.charter");
-  command.final_callback(
-      [options, &session] { session.run([&] { return sign(*options, session); }); });
+  session.on_run(command, [options, &session] { return sign(*options, session); });
 }
 
 void define_order_submit(CLI::App& command, Session& session) {
   auto path = std::make_shared<std::string>();
   auto access = std::make_shared<AuthorityAccess>();
-  command.add_option("file", *path, "Order file")->required();
+  add_required(command, "file", *path, "Order file");
   auto ends_fence = std::make_shared<bool>();
   add_end_fence_option(command, *ends_fence);
   add_authority_options(command, *access);
@@ -344,12 +327,10 @@ void define_order_submit(CLI::App& command, Session& session) {
 
 void define_order_show(CLI::App& command, Session& session) {
   auto options = std::make_shared<SignOptions>();
-  command.add_option("file", options->file, "Order file, or the hash of a submitted order")
-      ->required();
-  add_charter_source(command, *options);
+  add_required(command, "file", options->file, "Order file, or the hash of a submitted order");
+  add_charter_source(command, options->charter, options->authority);
   command.footer("Example: daymark order show s.order --charter fleet.charter");
-  command.final_callback(
-      [options, &session] { session.run([&] { return show_order(*options, session); }); });
+  session.on_run(command, [options, &session] { return show_order(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -15,7 +15,7 @@ namespace daymark::cli {
 
 /// Writes a new draft. If `path` holds a signed order that the authority has not accepted, that
 /// order is first copied to another file, and a warning says so. `server` is null if the authority
-/// cannot be asked. Errors: those of write_file.
+/// cannot be reached. Errors: those of write_file.
 [[nodiscard]] Outcome<void> write_draft(const std::string& path, ByteView draft,
                                         const authority::AuthorityClient* server,
                                         const Session& session);

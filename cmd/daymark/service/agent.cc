@@ -1,4 +1,4 @@
-// daymark agent run: relays messages between one GPU's governor and the fleet.
+// daymark service agent: relays messages between one GPU's governor and the fleet.
 #include "daymark/agent/agent.h"
 
 #include <chrono>
@@ -8,7 +8,9 @@
 #include "common/authority_access.h"
 #include "common/chip_peak.h"
 #include "common/commands.h"
+#include "common/governor_access.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/stop_flag.h"
 #include <fcntl.h>
 #include <sys/file.h>
@@ -177,8 +179,8 @@ CLI::Option* add_meter_options(CLI::App& command, AgentRunOptions& options) {
           ->excludes(replay);
   command.add_option("--records", options.records_file,
                      "File in which to store the usage records that the governor has counted");
-  command.add_option("--nvml", options.nvml, "Name or path of NVIDIA's management library (NVML)")
-      ->capture_default_str();
+  add_with_default(command, "--nvml", options.nvml,
+                   "Name or path of NVIDIA's management library (NVML)");
   command.add_option("--replay-gpu", options.meter.gpu, "Index of the GPU whose samples to replay");
   command.add_flag("--replay-again", options.meter.again, "Restart the recording when it ends");
   return live;
@@ -188,7 +190,7 @@ CLI::Option* add_meter_options(CLI::App& command, AgentRunOptions& options) {
 
 void define_service_agent(CLI::App& command, Session& session) {
   auto options = std::make_shared<AgentRunOptions>();
-  command.add_option("--governor", options->socket, "Path of the governor's socket")->required();
+  add_governor_socket(command, options->socket)->required();
   add_authority_options(command, options->authority, "URL of the authority")->required();
   add_other_authority(command, options->standby, "standby",
                       "URL of a second authority of the same fleet, which is also queried");
@@ -209,17 +211,14 @@ void define_service_agent(CLI::App& command, Session& session) {
   command.add_option(
       "--outbox", options->outbox,
       "Directory for receipts that the authority has not accepted yet, and for beacon addresses");
-  command.add_option("--ranging", options->ranging, "Interval between round-trip measurements")
-      ->capture_default_str();
-  command.add_option("--renewal", options->renewal, "Interval between licence renewals")
-      ->capture_default_str();
+  add_with_default(command, "--ranging", options->ranging,
+                   "Interval between round-trip measurements");
+  add_with_default(command, "--renewal", options->renewal, "Interval between licence renewals");
   command.add_flag("--busy-ranging", options->agent.patience.busy,
                    "Make the governor busy-poll for challenges. This uses a full core for up to "
                    "two seconds per beacon and tightens distance bounds by kilometres");
-  command
-      .add_option("--poll-ms", options->poll_ms,
-                  "Interval between the agent's cycles, in milliseconds of real time")
-      ->capture_default_str();
+  add_with_default(command, "--poll-ms", options->poll_ms,
+                   "Interval between the agent's cycles, in milliseconds of real time");
   add_meter_options(command, *options)->needs(serial);
   command.footer("Example: daymark service agent --governor g.sock --authority URL");
   session.on_run(command, [options, &session] { return run_agent(*options, session); });

@@ -5,16 +5,12 @@
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include "console/console.h"
 #include "fleet/store.h"
-#include <fmt/format.h>
 
 #include "daymark/authority/server.h"
-#include "daymark/authority/storage/move.h"
-#include "daymark/base/file.h"
 #include "daymark/catalog/device_models.h"
-#include "daymark/crypto/random.h"
-#include "daymark/net/tls.h"
 #include "daymark/net/url.h"
 
 namespace daymark::cli {
@@ -66,11 +62,9 @@ Outcome<void> apply_intervals(const Intervals& given, authority::ServerOptions& 
 }
 
 void add_peer_options(CLI::App& command, authority::ServerOptions& options, Intervals& intervals) {
-  command
-      .add_option("--witness-interval", intervals.witness,
-                  "Least time between two requests to the same witness or mirror, up to 5s")
-      ->envname("DAYMARK_WITNESS_INTERVAL")
-      ->capture_default_str();
+  add_with_default(command, "--witness-interval", intervals.witness,
+                   "Least time between two requests to the same witness or mirror, up to 5s")
+      ->envname("DAYMARK_WITNESS_INTERVAL");
   const auto add = [&options](const std::vector<std::string>& pairs) {
     for (const std::string& pair : pairs)
       add_peer_url(pair, options);
@@ -79,15 +73,6 @@ void add_peer_options(CLI::App& command, authority::ServerOptions& options, Inte
       "--peer-url", add,
       "OLD=NEW: reach the witness or mirror that the charter lists at the URL OLD at the URL NEW "
       "(repeatable)");
-}
-
-void add_tls_identity(CLI::App& command, net::TlsIdentity& tls) {
-  CLI::Option* certificate = command.add_option(
-      "--tls-cert", tls.certificate_file, "Certificate chain (PEM). Clients must then use HTTPS");
-  CLI::Option* key = command.add_option("--tls-key", tls.key_file,
-                                        "Private key for the certificate (PEM, mode 0600)");
-  certificate->needs(key);
-  key->needs(certificate);
 }
 
 /// They are parsed only when the authority starts. The option parser would let a wrong value in the
@@ -116,17 +101,13 @@ Outcome<void> apply_fleet_size(const FleetSizeOptions& given, authority::ServerO
 
 void add_server_limits(CLI::App& command, authority::ServerOptions& options,
                        FleetSizeOptions& size) {
-  command.add_option("--rate", options.rate.per_second, "Requests per second per credential")
-      ->check(CLI::Range(1U, 1'000'000U))
-      ->capture_default_str();
-  command.add_option("--burst", options.rate.burst, "Burst size per credential")
-      ->check(CLI::Range(1U, 1'000'000U))
-      ->capture_default_str();
-  command
-      .add_option("--max-connections", size.connections,
-                  "Maximum number of open connections, at least 16. Each host keeps one")
-      ->envname("DAYMARK_MAX_CONNECTIONS")
-      ->capture_default_str();
+  add_with_default(command, "--rate", options.rate.per_second, "Requests per second per credential")
+      ->check(CLI::Range(1U, 1'000'000U));
+  add_with_default(command, "--burst", options.rate.burst, "Burst size per credential")
+      ->check(CLI::Range(1U, 1'000'000U));
+  add_with_default(command, "--max-connections", size.connections,
+                   "Maximum number of open connections, at least 16. Each host keeps one")
+      ->envname("DAYMARK_MAX_CONNECTIONS");
   command
       .add_option("--keep-batches", size.retention,
                   "Age at which licence batches are pruned. Denials, and licences that are still "
@@ -156,28 +137,23 @@ void define_service_authority(CLI::App& command, Session& session) {
   add_store_options(command, options->folder, options->store);
   command.add_option("--advertise", options->advertise,
                      "URL at which the other replicas reach this one");
-  command.add_option("--charter", options->charter_file, "Charter file")->required();
-  command.add_option("--log-key", options->log_key_file, "The log's key (mode 0600)")->required();
-  command.add_option("--port", options->port, "Port to listen on. Use 0 to pick a free port")
-      ->capture_default_str();
-  command.add_option("--address", options->address, "Address to listen on")->capture_default_str();
+  add_required(command, "--charter", options->charter_file, "Charter file");
+  add_required(command, "--log-key", options->log_key_file, "The log's key (mode 0600)");
+  add_listen_options(command, options->address, options->port);
   add_server_limits(command, *options, *size);
-  add_tls_identity(command, options->tls);
+  add_tls_server_options(command, options->tls.certificate_file, options->tls.key_file,
+                         options->insecure_cleartext);
   add_peer_options(command, *options, *every);
   CLI::Option* issue =
       command.add_option("--issue", options->issue_file,
-                         "JSON file of licence terms. The authority drafts licences with them "
-                         "when GPUs need one, and signers then add their signatures");
+                         "JSON file of licence terms. The authority drafts licences with them when "
+                         "GPUs need one, and signers then add their signatures");
   command
       .add_option("--issue-every", every->issue,
                   "Minimum interval between licence batches, except for new GPUs and after an "
                   "outage (default: 1h, or an hour for every 7,000 GPUs)")
       ->needs(issue);
-  command.add_flag("--allow-public", options->allow_public,
-                   "Allow listening on addresses other than loopback");
-  command.add_flag("--insecure-cleartext", options->insecure_cleartext,
-                   "Allow non-loopback connections without TLS. Anyone on the network path can "
-                   "read the credentials");
+  add_allow_public_option(command, options->allow_public);
   add_other_authority(command, *leader, "follow",
                       "URL of another authority of the same fleet, whose orders this one copies");
   command.footer(

@@ -12,6 +12,7 @@
 
 #include "common/arguments.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/beacon_mesh.h"
@@ -139,8 +140,8 @@ void add_mesh_options(CLI::App& command, MeshArguments& arguments) {
       "Another beacon in the charter to measure round trips to, as NAME=HOST:PORT");
   CLI::Option* file = command.add_option("--mesh", arguments.file,
                                          "Write the receipts from the peers to this file");
-  command.add_option("--mesh-every", arguments.every, "Interval between measurements of the peers")
-      ->capture_default_str();
+  add_with_default(command, "--mesh-every", arguments.every,
+                   "Interval between measurements of the peers");
   file->needs(charter)->needs(peers);
   peers->needs(file);
   charter->needs(file);
@@ -150,39 +151,30 @@ void add_mesh_options(CLI::App& command, MeshArguments& arguments) {
 
 void define_service_beacon(CLI::App& command, Session& session) {
   auto options = std::make_shared<ServeOptions>();
-  command.add_option("--key", options->key_file, "The beacon's key file (mode 0600)")->required();
-  command.add_option("--location", options->place, "LAT,LON, as in the charter")->required();
-  command.add_option("--listen", options->beacon.address, "Address to listen on, as HOST:PORT")
-      ->capture_default_str();
-  command.add_flag("--allow-public", options->beacon.allow_public,
-                   "Allow listening on addresses other than loopback");
-  command
-      .add_option("--batch-ms", options->batch_ms,
-                  "Sign the sessions that end within this many milliseconds as one batch. Use 0 "
-                  "to sign each session immediately")
-      ->check(CLI::Range(std::int64_t{0}, beacon::batch_interval_max.value))
-      ->capture_default_str();
-  command
-      .add_option("--sessions", options->beacon.settings.limits.sessions,
-                  "Maximum number of concurrent sessions (1.5 KiB each). The beacon can serve "
-                  "about a tenth of this number per second")
-      ->check(CLI::Range(std::size_t{1}, beacon::beacon_sessions_max))
-      ->capture_default_str();
-  command
-      .add_option("--busy-ms", options->busy_ms,
-                  "Busy-poll for this many milliseconds after each packet. This uses a full core "
-                  "and shortens round trips by about half a microsecond")
-      ->check(CLI::Range(std::int64_t{0}, beacon::beacon_busy_max.value))
-      ->capture_default_str();
+  add_required(command, "--key", options->key_file, "The beacon's key file (mode 0600)");
+  add_required(command, "--location", options->place, "LAT,LON, as in the charter");
+  add_with_default(command, "--listen", options->beacon.address,
+                   "Address to listen on, as HOST:PORT");
+  add_allow_public_option(command, options->beacon.allow_public);
+  add_with_default(command, "--batch-ms", options->batch_ms,
+                   "Sign the sessions that end within this many milliseconds as one batch. Use 0 "
+                   "to sign each session immediately")
+      ->check(CLI::Range(std::int64_t{0}, beacon::batch_interval_max.value));
+  add_with_default(command, "--sessions", options->beacon.settings.limits.sessions,
+                   "Maximum number of concurrent sessions (1.5 KiB each). The beacon can serve "
+                   "about a tenth of this number per second")
+      ->check(CLI::Range(std::size_t{1}, beacon::beacon_sessions_max));
+  add_with_default(command, "--busy-ms", options->busy_ms,
+                   "Busy-poll for this many milliseconds after each packet. This uses a full core "
+                   "and shortens round trips by about half a microsecond")
+      ->check(CLI::Range(std::int64_t{0}, beacon::beacon_busy_max.value));
   command.add_option("--simulate-lie-rtt-ms", options->lie_rtt_ms,
                      "Report this false round-trip time, in milliseconds (simulation only)");
   command.add_option("--simulate-lie-time", options->lie_time,
                      "Sign a false time that is ahead by this duration (simulation only)");
-  command
-      .add_option("--exchanges", options->beacon.settings.exchanges,
-                  "Number of round trips per session. The shortest one is used")
-      ->check(CLI::Range(1, 16))
-      ->capture_default_str();
+  add_with_default(command, "--exchanges", options->beacon.settings.exchanges,
+                   "Number of round trips per session. The shortest one is used")
+      ->check(CLI::Range(1, 16));
   command.add_option("--metrics-file", options->beacon.metrics_file,
                      "Write metrics to this file (*.prom) for the Prometheus textfile collector");
   add_mesh_options(command, options->mesh);

@@ -2,6 +2,7 @@
 
 #include "common/chip_peak.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/agent/firmware_process.h"
@@ -76,17 +77,13 @@ Outcome<Exit> run_governor(GovernorRunOptions options, const Session& session) {
 
 void define_service_governor(CLI::App& command, Session& session) {
   auto options = std::make_shared<GovernorRunOptions>();
-  command
-      .add_option("--data-dir", options->governor.folder,
-                  "Directory for the governor's key and state")
-      ->required();
-  command.add_option("--socket", options->governor.socket, "Path of the socket to listen on")
-      ->required();
-  command.add_option("--maker", options->maker_file, "The maker's public key file")->required();
-  CLI::Option* peak = command
-                          .add_option("--peak-tera-ops", options->peak_tera_ops,
-                                      "Peak performance of the GPU, in 10^12 operations per second")
-                          ->capture_default_str();
+  add_required(command, "--data-dir", options->governor.folder,
+               "Directory for the governor's key and state");
+  add_required(command, "--socket", options->governor.socket, "Path of the socket to listen on");
+  add_required(command, "--maker", options->maker_file, "The maker's public key file");
+  CLI::Option* peak =
+      add_with_default(command, "--peak-tera-ops", options->peak_tera_ops,
+                       "Peak performance of the GPU, in 10^12 operations per second");
   command
       .add_option("--gpu-model", options->chip,
                   "Take the peak performance from this catalogue model. An unknown model gets the "
@@ -101,10 +98,8 @@ void define_service_governor(CLI::App& command, Session& session) {
                   "device:/dev/tpmrm0). The TPM has no Ed25519, so the governor's key is only "
                   "sealed to it: root can read the key from memory while the governor runs")
       ->excludes(firmware);
-  command
-      .add_option("--tpm-counter", options->governor.counter_index,
-                  "TPM NV index of the counter, which is created at the first start")
-      ->capture_default_str();
+  add_with_default(command, "--tpm-counter", options->governor.counter_index,
+                   "TPM NV index of the counter, which is created at the first start");
   command.footer(
       "Example: daymark service governor --data-dir g --socket g.sock --maker maker.pub");
   session.on_run(command, [options, &session] { return run_governor(*options, session); });

@@ -1,5 +1,4 @@
-// daymark host: commands for this machine's GPUs. `service host` governs and meters them in one
-// service.
+// daymark service host: governs and meters all of this machine's GPUs in one service.
 #include <filesystem>
 
 #include "common/arguments.h"
@@ -7,6 +6,7 @@
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "service/host_stocktake.h"
 
 #include "daymark/base/log.h"
@@ -106,40 +106,33 @@ Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
 
 void define_service_host(CLI::App& command, Session& session) {
   auto options = std::make_shared<HostRunOptions>();
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   command.add_option("--from-exporter", options->exporter,
-                     "Read telemetry from the DCGM exporter at this URL "
-                     "(http://HOST:PORT/metrics) instead of the driver");
-  command.add_option("--every", options->period, "Interval between telemetry samples")
-      ->capture_default_str();
-  command
-      .add_option("--poll", options->poll,
-                  "Longest interval between checks of the GPUs and of the authority while nothing "
-                  "changes. Orders and licences arrive at once")
-      ->capture_default_str();
+                     "Read telemetry from the DCGM exporter at this URL (http://HOST:PORT/metrics) "
+                     "instead of the driver");
+  add_with_default(command, "--every", options->period, "Interval between telemetry samples");
+  add_with_default(command, "--poll", options->poll,
+                   "Longest interval between checks of the GPUs and of the authority while nothing "
+                   "changes. Orders and licences arrive at once");
   command.add_option("--metrics", options->metrics,
                      "Serve Prometheus metrics at HOST:PORT under /metrics (default: off)");
-  command
-      .add_option("--job-labels", options->job_labels,
-                  "Whether the GPU metrics name each job, account, pod and namespace")
-      ->check(CLI::IsMember({"on", "off"}))
-      ->capture_default_str();
+  add_with_default(command, "--job-labels", options->job_labels,
+                   "Whether the GPU metrics name each job, account, pod and namespace")
+      ->check(CLI::IsMember({"on", "off"}));
   add_peak_option(command, options->peak);
   command.add_flag("--allow-public", options->allow_public,
                    "Allow other machines to read the metrics");
-  command
-      .add_option("--jobs", options->notes,
-                  "Directory in which the scheduler's prolog records running jobs")
-      ->envname("DAYMARK_JOBS")
-      ->capture_default_str();
+  add_with_default(command, "--jobs", options->notes,
+                   "Directory in which the scheduler's prolog records running jobs")
+      ->envname("DAYMARK_JOBS");
   command
       .add_option("--challenge-dir", options->stocktake.folder,
-                  "Directory to watch for stocktake (inventory audit) challenges. Each is "
-                  "answered once, in the same directory")
+                  "Directory to watch for the challenges of inventory audits. Each is answered "
+                  "once, in the same directory")
       ->envname("DAYMARK_STOCKTAKE");
   command
       .add_option("--site", options->stocktake.hall,
-                  "Name of the site where this machine is installed, for stocktakes")
+                  "Name of the site where this machine is installed, for inventory audits")
       ->envname("DAYMARK_HALL");
   command.footer("Example: daymark service host --metrics 127.0.0.1:9400");
   session.on_run(command, [options, &session] { return run_host(*options, session); });

@@ -1,4 +1,4 @@
-// Answers stocktake challenges in the background of `daymark service host`.
+// Answers the challenges of inventory audits in the background of `daymark service host`.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ struct HostStocktakeOptions {
   std::string folder;        ///< The directory to watch. If it is empty, nothing is answered.
   std::string hall;          ///< This host's site. May be empty.
   std::string log;           ///< The log file of `daymark audit answer`.
-  std::string installation;  ///< Challenges wait while its driver is released.
+  std::string installation;  ///< Answers are delayed during `gpu release-driver`.
 };
 
 /// Starts a thread that runs inspection::run_answer_service.

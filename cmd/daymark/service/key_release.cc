@@ -1,6 +1,7 @@
-// daymark gate seal serve: answers requests of hosts over HTTP, as `gate seal release` answers
-// files.
+// daymark service key-release: answers the requests of hosts over HTTP, as `gate seal release`
+// answers request files.
 #include "common/commands.h"
+#include "common/options.h"
 #include "gate/seal/shared.h"
 #include <fmt/format.h>
 
@@ -67,26 +68,15 @@ Outcome<Exit> serve_releases(ServeReleaseOptions options, const Session& session
 void define_service_key_release(CLI::App& command, Session& session) {
   auto options = std::make_shared<ServeReleaseOptions>();
   net::HttpServerOptions& http = options->http;
-  command.add_option("--data-key", options->key, "Key file written by `daymark gate seal`")
-      ->required();
+  add_required(command, "--data-key", options->key, "Key file written by `daymark gate seal`");
   command.add_option("--policy", options->policy,
                      "Policy file to use instead of the one that the data was sealed with");
-  command.add_option("--port", http.port, "Port")->required();
-  command.add_option("--address", http.address, "Address")->capture_default_str();
-  CLI::Option* certificate =
-      command.add_option("--tls-cert", http.tls.certificate_file,
-                         "TLS certificate chain (PEM); hosts then connect with https");
-  CLI::Option* key =
-      command.add_option("--tls-key", http.tls.key_file, "TLS private key (PEM, mode 0600)");
-  certificate->needs(key);
-  key->needs(certificate);
-  command.add_flag("--allow-public", http.allow_public,
-                   "Allow listening on addresses other than loopback");
-  command.add_flag("--insecure-cleartext", options->insecure_cleartext,
-                   "Allow a non-loopback address without TLS; anyone on the network path can then "
-                   "read credentials");
+  add_listen_options(command, http.address, http.port)->default_str("")->required();
+  add_allow_public_option(command, http.allow_public);
+  add_tls_server_options(command, http.tls.certificate_file, http.tls.key_file,
+                         options->insecure_cleartext);
   command.footer(
-      "Example: daymark service key-release --data-key data.key --port 7443 --address 192.0.2.1 "
+      "Example: daymark service key-release --data-key data.key --listen 192.0.2.1:7443 "
       "--allow-public\n"
       "  --tls-cert tls.pem --tls-key tls.key\n"
       "Then, on the host: daymark gate unseal data.sealed --owner https://192.0.2.1:7443 "

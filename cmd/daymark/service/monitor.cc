@@ -1,7 +1,9 @@
-// daymark log monitor: follows a log and raises alerts.
+// daymark service monitor: follows a log and raises alerts.
 #include "common/arguments.h"
+#include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/stop_flag.h"
 #include "service/monitor_context.h"
 #include <fmt/format.h>
@@ -113,7 +115,7 @@ Outcome<Exit> run_monitor(MonitorCommand command, const Session& session) {
   if (command.charter.empty() && command.policy.empty()) {
     if (!home) {
       return refuse(errc::usage_wrong, {},
-                    "Specify --charter or --policy, or run `daymark login` first.");
+                    "Specify --charter or --log-policy, or run `daymark login` first.");
     }
     command.charter = home->charter;
   }
@@ -162,21 +164,16 @@ void define_service_monitor(CLI::App& command, Session& session) {
       "--log-policy", options->policy,
       "tlog-policy file, instead of --charter. Only the log's heads and entries are then verified");
   charter->excludes(policy);
-  command.add_option("--data-dir", options->watcher.directory, "Directory for the monitor's state")
-      ->required();
+  add_required(command, "--data-dir", options->watcher.directory,
+               "Directory for the monitor's state");
   command
       .add_option("--log-url", options->watcher.log_urls,
                   "URL of the log or of a mirror (default: the saved authority). If the charter "
                   "lists several logs, repeat this option in the same order")
       ->expected(1)
       ->take_all();
-  command
-      .add_option("--tls-ca", options->watcher.trust.ca_file,
-                  "File of CA certificates to trust for --log-url")
-      ->envname("DAYMARK_TLS_CA");
-  command.add_option("--tls-pin", options->watcher.trust.pin, "TLS pin of the server at --log-url")
-      ->envname("DAYMARK_TLS_PIN");
-  options->authority.command = command;
+  add_trust_options(command, options->watcher.trust, true);
+  options->authority.command = &command;
   command.add_option("--gpu", options->chips,
                      std::string("A GPU to follow (repeatable): its ") + chip_help);
   command.add_option("--key", options->key,
@@ -190,7 +187,7 @@ void define_service_monitor(CLI::App& command, Session& session) {
       "Latest leaf file (licence or denial) that a GPU received, to compare with the log");
   command.add_flag("--once", options->once,
                    "Check once, and exit with status 1 if there is an alert");
-  command.add_option("--every", options->every, "Interval between checks")->capture_default_str();
+  add_with_default(command, "--every", options->every, "Interval between checks");
   command.footer(
       "Example: daymark service monitor --charter fleet.charter --data-dir watch --key owner.key "
       "--log-url http://127.0.0.1:7100 --gpu 5c1f… --once --json");

@@ -1,4 +1,4 @@
-// Lets a monitor of the log use the saved context.
+// Configures `service monitor` and `fleet watch` from the context that `up` or `login` saved.
 #pragma once
 
 #include <functional>

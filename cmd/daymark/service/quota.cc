@@ -3,11 +3,11 @@
 
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/gate/cluster/quota_server.h"
-#include "daymark/gate/cluster/quota_settings.h"
 
 namespace daymark::cli {
 
@@ -48,26 +48,14 @@ void define_service_quota(CLI::App& command, Session& session) {
       "Directory for the service's data (default: pods in the installation directory)");
   command.add_option("--socket", options->socket,
                      "Path of the socket for local clients (default: DIR/socket)");
-  CLI::Option* port = command.add_option("--port", options->port, "HTTP port for other hosts");
-  command.add_option("--address", options->address, "Address to listen on")
-      ->capture_default_str()
-      ->needs(port);
-  CLI::Option* certificate =
-      command.add_option("--tls-cert", options->tls.certificate_file,
-                         "Certificate chain (PEM). Hosts must then use HTTPS");
-  CLI::Option* key = command.add_option("--tls-key", options->tls.key_file,
-                                        "Private key for the certificate (PEM, mode 0600)");
-  certificate->needs(key)->needs(port);
-  key->needs(certificate);
-  command
-      .add_flag("--allow-public", options->allow_public,
-                "Allow listening on addresses other than loopback")
-      ->needs(port);
-  command
-      .add_flag("--insecure-cleartext", options->insecure_cleartext,
-                "Allow non-loopback connections without TLS. Anyone on the network path can read "
-                "the credentials")
-      ->needs(port);
+  CLI::Option* listen = add_listen_options(command, options->address, options->port);
+  listen->default_str("")->description(
+      "IP address and port on which to serve other hosts (default: serve only the socket)");
+  add_allow_public_option(command, options->allow_public);
+  add_tls_server_options(command, options->tls.certificate_file, options->tls.key_file,
+                         options->insecure_cleartext);
+  for (const char* name : {"--address", "--allow-public", "--tls-cert", "--insecure-cleartext"})
+    command.get_option(name)->needs(listen);
   command.footer(
       "Example: daymark service quota\n"
       "Then run `daymark allocation use SOCKET-OR-URL` on each host, so that its gates query the "

@@ -1,9 +1,10 @@
-// daymark signer run: signs the licence batches that comply with a rules file.
+// daymark service signer: signs the licence batches that comply with a rules file.
 #include <filesystem>
 
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include "common/stop_flag.h"
 #include <fmt/format.h>
@@ -88,17 +89,14 @@ Outcome<Exit> run_signer(SignerOptions options, const Session& session) {
 
 void define_service_signer(CLI::App& command, Session& session) {
   auto options = std::make_shared<SignerOptions>();
-  command.add_option(
-      "--key", options->key,
-      std::string("The party's signing key (default: that of `daymark login`): ") + signer_help);
+  add_key_option(command, options->key,
+                 "The party's signing key (default: that of `daymark login`)");
   command.add_option("--rules", options->rules,
                      "JSON file of signing rules (see docs/reference/settings.md; default: "
                      "rules.json in the installation directory)");
   add_authority_options(command, options->authority);
-  command
-      .add_option("--poll-ms", options->poll_ms,
-                  "Interval between checks for a new batch, in milliseconds of real time")
-      ->capture_default_str();
+  add_with_default(command, "--poll-ms", options->poll_ms,
+                   "Interval between checks for a new batch, in milliseconds of real time");
   command.footer("Example: daymark service signer --key regulator-a.key --rules rules.json");
   session.on_run(command, [options, &session] { return run_signer(*options, session); });
 }

@@ -1,6 +1,8 @@
-// daymark witness serve: cosigns a log if it only grows. As a mirror it also stores the entries.
+// daymark service witness: cosigns a log if it only grows. As a mirror it also stores the entries.
 #include "common/arguments.h"
+#include "common/authority_access.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/protocol/tls_key.h"
@@ -67,29 +69,20 @@ Outcome<Exit> serve_witness(WitnessOptions options, const Session& session) {
 
 void define_service_witness(CLI::App& command, Session& session) {
   auto options = std::make_shared<WitnessOptions>();
-  command.add_option("--key", options->key_file, "Secret key file of the witness (mode 0600)")
-      ->required();
-  command.add_option("--data-dir", options->witness.folder, "Directory for the witness's state")
-      ->required();
-  command.add_option("--log", options->log_vkeys, "Verifier key of a log to cosign (repeatable)")
-      ->required();
+  add_required(command, "--key", options->key_file, "Secret key file of the witness (mode 0600)");
+  add_required(command, "--data-dir", options->witness.folder, "Directory for the witness's state");
+  add_required(command, "--log", options->log_vkeys,
+               "Verifier key of a log to cosign (repeatable)");
   command.add_flag("--as-mirror", options->witness.mirror,
                    "Act as a mirror: store and serve the entries before cosigning");
   command.add_option("--mirror-key", options->mirror_key_file,
                      "Separate key for the mirror; --key then cosigns as a witness");
   command.add_option("--log-url", options->log_urls,
                      "URL from which a mirror fetches the entries, one for each --log");
-  command.add_option("--tls-ca", options->trust.ca_file,
-                     "CA certificates to trust for an https --log-url");
-  command.add_option("--tls-pin", options->trust.pin,
-                     "Key pin for an https --log-url, from `daymark fleet pin`");
-  command
-      .add_option("--port", options->witness.server.port, "Port to listen on; 0 chooses a free one")
-      ->capture_default_str();
-  command.add_option("--address", options->witness.server.address, "IP address to listen on")
-      ->capture_default_str();
-  command.add_flag("--allow-public", options->witness.server.allow_public,
-                   "Allow an address other than loopback");
+  add_trust_options(command, options->trust, false);
+  net::HttpServerOptions& server = options->witness.server;
+  add_listen_options(command, server.address, server.port);
+  add_allow_public_option(command, server.allow_public);
   command.footer(
       "Example: daymark service witness --key w1.key --data-dir w1 --log 'log.example+…'");
   session.on_run(command, [options, &session] { return serve_witness(*options, session); });

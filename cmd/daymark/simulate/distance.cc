@@ -1,5 +1,6 @@
 // daymark simulate distance: relays loopback packets with a delay.
 #include "common/commands.h"
+#include "common/options.h"
 
 #include "daymark/base/file.h"
 #include "daymark/beacon/relay_pairs.h"
@@ -24,10 +25,8 @@ Outcome<Exit> relay(const std::string& file) {
 
 void define_simulate_distance(CLI::App& command, Session& session) {
   auto pairs = std::make_shared<std::string>();
-  command
-      .add_option("pairs", *pairs,
-                  "JSON file with a list of objects that have the fields listen, target and rtt_ms")
-      ->required();
+  add_required(command, "pairs", *pairs,
+               "JSON file with a list of objects that have the fields listen, target and rtt_ms");
   command.footer("Example: daymark simulate distance pairs.json");
   session.on_run(command, [pairs] { return relay(*pairs); });
 }

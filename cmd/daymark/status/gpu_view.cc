@@ -34,7 +34,7 @@ Outcome<ShownLevel> level_of(const std::string& socket, const TpmTrust& tpm,
     return ShownLevel{std::move(document), status_phrase::level_l1.format(language)};
   }
   DAYMARK_TRY(const evidence::TpmVerdict verdict,
-              ask_tpm_verdict(socket, tpm, session.clock()->now()));
+              fetch_tpm_verdict(socket, tpm, session.clock()->now()));
   const bool bound = verdict.verdict == evidence::Verdict::genuine;
   document["level"] = bound ? "L2" : "L0";
   document["evidence"] = printed_json(evidence::to_json(verdict));

@@ -142,7 +142,7 @@ std::string not_metered_text(const agent::AgentState& state, Language language) 
 std::string gpu_status_text(const health::GpuFacts& gpu, Language language) {
   const agent::AgentState& state = *gpu.state;
   const governor::Status& status = state.status.status;
-  // A GPU outside an installation has not necessarily asked to be enrolled.
+  // A GPU outside an installation has not necessarily requested enrolment.
   const bool is_waiting = is_pending(state) && !gpu.chip.name.empty();
   std::string out = status_phrase::gpu_line.format(
       language, to_hex(state.chip.view()),

@@ -12,6 +12,7 @@
 #include "common/commands.h"
 #include "common/home.h"
 #include "common/localised.h"
+#include "common/options.h"
 #include "common/stop_flag.h"
 #include "console/console.h"
 #include <unistd.h>
@@ -82,13 +83,13 @@ struct UpOptions {
   bool no_browser = false;
 };
 
-/// Names the options that come from an earlier start, because they can make this one fail.
+/// Logs each option that was saved by an earlier start, because it can make this start fail.
 Outcome<installation::HostOptions> host_options_for(const installation::Directory& directory,
                                                     const installation::HostOptions& given,
                                                     const Session& session) {
   DAYMARK_TRY(installation::HostOptions out, installation::with_saved_options(directory, given));
-  const auto mention = [&](const char* flag, const std::string& asked, const std::string& used) {
-    if (!asked.empty() || used.empty()) return;
+  const auto mention = [&](const char* flag, const std::string& typed, const std::string& used) {
+    if (!typed.empty() || used.empty()) return;
     session.log(up_phrase::option_remembered.format(session.language(), flag, used));
   };
   mention("--metrics", given.metrics, out.metrics);
@@ -109,7 +110,8 @@ void show_console(const UpReport& report) {
   if (!opened) write_log(LogLevel::warning, "up", describe(opened.error(), report.language));
 }
 
-/// The default terms allow a job on the whole machine, also where a scheduler counts dies.
+/// The default terms allow one job to use the whole machine, even if the scheduler counts each die
+/// as a GPU.
 Outcome<void> start_enforcing(const installation::Directory& directory,
                               const installation::Settings& settings, const Session& session) {
   if (settings.joined) {
@@ -142,7 +144,7 @@ Outcome<installation::PartOptions> service_options_of(const UpOptions& options,
   return services;
 }
 
-/// After the first report, the output may be a log.
+/// Writes to the log, because stdout may be a log file once the first summary has been printed.
 void log_restart(const UpReport& report, const std::string& previous_authority) {
   const std::string& authority = report.started.context.authority;
   if (authority != previous_authority) {
@@ -157,7 +159,7 @@ void log_restart(const UpReport& report, const std::string& previous_authority) 
     write_log(LogLevel::info, "up", line);
 }
 
-/// Writes join.token for --hosts, and returns what to say about it.
+/// Writes join.token for --hosts, and returns the text to print.
 Outcome<std::string> invite_hosts(const UpReport& report, std::uint32_t hosts, Random& random) {
   const installation::InvitationRequest request{
       report.started.settings, report.started.charter, "host", {}, hosts};
@@ -290,18 +292,15 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
   return Exit::success;
 }
 
-Outcome<Exit> down(const std::string& asked, const Session& session) {
+Outcome<Exit> down(const std::string& given, const Session& session) {
   const Language language = session.language();
-  const installation::Directory directory(home_folder(asked));
+  const installation::Directory directory(home_folder(given));
   std::error_code none;
   if (!std::filesystem::exists(directory.law(), none)) {
     return refuse(errc::installation_none, directory.root(),
                   up_phrase::no_installation.format(language));
   }
-  const auto sleep = [](Millis span) {
-    std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
-  };
-  DAYMARK_TRY(const bool was_running, installation::stop_installation(directory, sleep));
+  DAYMARK_TRY(const bool was_running, installation::stop_installation(directory, sleep_for));
   session.print({{"folder", directory.root()}, {"running", false}},
                 was_running ? up_phrase::stopped.format(language, directory.root())
                             : up_phrase::not_running.format(language, directory.root()));
@@ -350,11 +349,11 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
                      "HOST, HOST:PORT or URL at which other machines reach this one, behind NAT or "
                      "a proxy or by a DNS name (default: as in --listen)");
   command.add_option(
-      "--chips", setup.chips,
+      "--gpu-source", setup.chips,
       "GPUs to use: detect, simulated:N or replay:FILE (default: as at the first start, or detect, "
       "which simulates eight GPUs if the machine has none and this is not a service)");
   command.add_option(
-      "--location,--place", setup.location,
+      "--location", setup.location,
       "LAT,LON of this machine's beacon, in degrees (first start only; default: 0,0)");
   command.add_option(
       "--parties", setup.parties,
@@ -364,19 +363,17 @@ void add_setup_options(CLI::App& command, installation::SetupOptions& setup) {
                                          "Join an existing fleet with this token from `daymark "
                                          "fleet token`, or a file that contains it");
   add_charter_options(command, setup);
-  command
-      .add_option("--as", setup.role,
-                  "Role to join as: host, or one or more of witness, mirror and beacon, separated "
-                  "by commas. Each service uses the next port")
-      ->needs(join)
-      ->capture_default_str();
+  add_with_default(command, "--as", setup.role,
+                   "Role to join as: host, or one or more of witness, mirror and beacon, separated "
+                   "by commas. Each service uses the next port")
+      ->needs(join);
 }
 
 }  // namespace
 
 void define_up(CLI::App& command, Session& session) {
   auto options = std::make_shared<UpOptions>();
-  CLI::Option* directory = command.add_option("--dir", options->directory, home_help);
+  CLI::Option* directory = add_installation_option(command, options->directory);
   add_setup_options(command, options->setup);
   command
       .add_option("--hosts", options->hosts,
@@ -417,11 +414,11 @@ void define_up(CLI::App& command, Session& session) {
 }
 
 void define_down(CLI::App& command, Session& session) {
-  auto ended = std::make_shared<std::string>();
-  command.add_option("--dir", *ended, home_help);
+  auto directory = std::make_shared<std::string>();
+  add_installation_option(command, *directory);
   command.footer("Example: daymark down");
-  session.on_run(command, [ended, &session] {
-    return localised_outcome(session.language(), down(*ended, session));
+  session.on_run(command, [directory, &session] {
+    return localised_outcome(session.language(), down(*directory, session));
   });
 }
 

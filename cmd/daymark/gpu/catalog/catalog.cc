@@ -1,8 +1,11 @@
-// daymark gpu catalog list|show|check|compare: the specifications of GPUs and systems.
+// daymark gpu catalog list|show|check|compare|rules: the specifications of GPUs and systems, and
+// the export rules that apply to them.
 #include "audit/translate.h"
 #include "common/answer_printer.h"
 #include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
+#include "gpu/catalog/rules.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -12,6 +15,7 @@
 #include "daymark/catalog/check.h"
 #include "daymark/catalog/compare.h"
 #include "daymark/catalog/phrases_internal.h"
+#include "daymark/catalog/rule_judge.h"
 #include "daymark/catalog/summary.h"
 #include "daymark/report/plot.h"
 
@@ -20,12 +24,15 @@ namespace daymark::cli {
 namespace {
 
 struct CatalogOptions {
-  std::string folder;
+  std::string directory = data_path("catalog");
   std::vector<std::string> ids;
+  std::string svg;
+  std::string rules;
+  std::string as_of;
 };
 
 Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session) {
-  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.directory));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   const Phrasebook say = catalog::catalog_phrases(session.language());
   TextTable table({{.min_width = 6}, {.min_width = 15}, {.gap = 1}});
@@ -45,7 +52,7 @@ Outcome<Exit> list_entries(const CatalogOptions& options, const Session& session
 }
 
 Outcome<Exit> show(const CatalogOptions& options, const Session& session) {
-  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.directory));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
   std::vector<catalog::NamedEntry> entries;
@@ -62,7 +69,7 @@ Outcome<Exit> show(const CatalogOptions& options, const Session& session) {
 }
 
 Outcome<Exit> check(const CatalogOptions& options, const Session& session) {
-  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.directory));
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   std::string text;
   std::size_t deviations = 0;
@@ -78,12 +85,6 @@ Outcome<Exit> check(const CatalogOptions& options, const Session& session) {
                    session);
   return exit_of(deviations == 0);
 }
-
-struct CompareOptions {
-  std::string folder;
-  std::string svg;
-  std::vector<std::string> ids;
-};
 
 std::string amount_of(const catalog::Figure& figure) {
   return figure ? report::plot_number(*figure) : "not known";
@@ -126,8 +127,8 @@ report::BarChart comparison_chart(const catalog::Comparison& comparison) {
   return chart;
 }
 
-Outcome<Exit> print_comparison(const CompareOptions& options, const Session& session) {
-  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
+Outcome<Exit> print_comparison(const CatalogOptions& options, const Session& session) {
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.directory));
   DAYMARK_TRY(const catalog::Comparison comparison, catalog::compare_systems(loaded, options.ids));
   if (!options.svg.empty())
     DAYMARK_CHECK(write_text(options.svg, report::bars_svg(comparison_chart(comparison))));
@@ -137,21 +138,104 @@ Outcome<Exit> print_comparison(const CompareOptions& options, const Session& ses
   return Exit::success;
 }
 
+constexpr const char* catalog_ids_help = "Systems or GPUs by ID or name, such as cm384 or H20";
+
+/// Adds --catalog and the action, and returns the options that the action reads.
+CatalogOptions& set_catalog_action(CLI::App& command, Session& session,
+                                   Outcome<Exit> (*work)(const CatalogOptions&, const Session&)) {
+  auto options = std::make_shared<CatalogOptions>();
+  add_catalog_option(command, options->directory);
+  on_run_translated(session, command,
+                    [options, &session, work] { return work(*options, session); });
+  return *options;
+}
+
+/// The date given with --as-of, or else every date on which the rules changed.
+Outcome<std::vector<std::string>> days_to_check(const std::string& on,
+                                                const std::vector<catalog::ExportRule>& rules) {
+  if (on.empty()) return catalog::days_of_change(rules);
+  DAYMARK_TRY(const std::string day, day_argument(on));
+  return std::vector{day};
+}
+
+Outcome<Exit> print_rules(const CatalogOptions& options, const Session& session) {
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.directory));
+  DAYMARK_TRY(const std::vector<catalog::ExportRule> rules, catalog::load_rules(options.rules));
+  DAYMARK_TRY(const std::vector<std::string> days, days_to_check(options.as_of, rules));
+  std::vector<catalog::ChipStandings> items;
+  nlohmann::ordered_json document;
+  document["items"] = nlohmann::ordered_json::array();
+  for (const std::string& name : options.ids) {
+    catalog::ChipStandings& item = items.emplace_back();
+    DAYMARK_TRY(item.chip, loaded.named_chip(name));
+    for (const std::string& day : days) {
+      item.verdicts.push_back(
+          catalog::judge_chip_of(item.chip->vendor, rules, catalog::measure(*item.chip), day));
+    }
+    document["items"].push_back(printed_json(catalog::to_json(item)));
+  }
+  document["notice"] = rules_notice;
+  const std::string last_change = catalog::days_of_change(rules).back();
+  document["last_change"] = last_change;
+  const Language language = session.language();
+  const Phrasebook say = audit_phrases(session);
+  const std::string notices =
+      say(catalog_phrase::rules_date, last_change) + "\n" + say(catalog_phrase::rules_notice);
+  print_summarized(catalog::summary_of(items, language), document,
+                   catalog::to_text(items, language) + "\n" + notices + "\n", session);
+  return Exit::success;
+}
+
 }  // namespace
 
+void define_gpu_catalog_list(CLI::App& command, Session& session) {
+  set_catalog_action(command, session, list_entries);
+  command.footer("Example: daymark gpu catalog list");
+}
+
+void define_gpu_catalog_show(CLI::App& command, Session& session) {
+  add_required(command, "id", set_catalog_action(command, session, show).ids, catalog_ids_help);
+  command.footer("Example: daymark gpu catalog show cm384 nvl72");
+}
+
+void define_gpu_catalog_check(CLI::App& command, Session& session) {
+  add_required(command, "id", set_catalog_action(command, session, check).ids, catalog_ids_help);
+  command.footer("Example: daymark gpu catalog check cm384 nvl72");
+}
+
 void define_gpu_catalog_compare(CLI::App& command, Session& session) {
-  auto options = std::make_shared<CompareOptions>();
-  options->folder = data_path("catalog");
-  command
-      .add_option("id", options->ids,
-                  "Two or more systems or chips, such as cm384 nvl72 or H20 H100")
-      ->required()
+  CatalogOptions& options = set_catalog_action(command, session, print_comparison);
+  add_required(command, "id", options.ids,
+               "Two or more systems or GPUs, such as cm384 nvl72 or H20 H100")
       ->expected(2, 8);
-  command.add_option("--catalog", options->folder, "Directory with the catalogue's CSV files");
-  add_svg_option(command, options->svg);
+  add_svg_option(command, options.svg);
   command.footer("Example: daymark gpu catalog compare cm384 nvl72 --svg compared.svg");
-  on_run_translated(session, command,
-                    [options, &session] { return print_comparison(*options, session); });
+}
+
+Outcome<std::string> day_argument(const std::string& text) {
+  std::string day = catalog::day_in(text);
+  if (day.empty())
+    return refuse(errc::usage_wrong, "--as-of", "Expected a date such as 2025-04-09, not " + text);
+  return day;
+}
+
+void add_rules_option(CLI::App& command, std::string& file) {
+  file = data_path("catalog/rules.csv");
+  command
+      .add_option("--export-rules", file,
+                  "CSV table of export rules by date (default: the built-in table)")
+      ->type_name("FILE");
+}
+
+void define_gpu_catalog_rules(CLI::App& command, Session& session) {
+  CatalogOptions& options = set_catalog_action(command, session, print_rules);
+  add_required(command, "models", options.ids, "GPU models, such as H20 H100 910C");
+  command
+      .add_option("--as-of", options.as_of,
+                  "Date to check (default: every date on which the rules changed)")
+      ->type_name("YYYY-MM-DD");
+  add_rules_option(command, options.rules);
+  command.footer("Example: daymark gpu catalog rules H20 H100 --as-of 2025-05-01\n" + rules_notice);
 }
 
 }  // namespace daymark::cli

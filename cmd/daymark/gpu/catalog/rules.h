@@ -1,4 +1,4 @@
-// daymark gpu catalog rules: classifies chips under the export rules of a given date.
+// What `daymark gpu catalog rules` shares with `daymark simulate licence`.
 #pragma once
 
 #include <optional>
@@ -18,10 +18,10 @@ namespace catalog_phrase {
 #undef DAYMARK_PHRASE
 }  // namespace catalog_phrase
 
-/// Adds --rules FILE, which defaults to the built-in table. `file` must outlive the command.
+/// Adds --export-rules FILE, which defaults to the built-in table. `file` must outlive the command.
 void add_rules_option(CLI::App& command, std::string& file);
 
-/// The day of --on as YYYY-MM-DD. Errors: errc::usage_wrong.
+/// The day of --as-of as YYYY-MM-DD. Errors: errc::usage_wrong.
 [[nodiscard]] Outcome<std::string> day_argument(const std::string& text);
 
 /// The disclaimer in every result about export rules.
