@@ -86,45 +86,41 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
 
 }  // namespace
 
-void add_stocktake_answer(CLI::App& family, Session& session) {
+void define_audit_answer(CLI::App& command, Session& session) {
   auto options = std::make_shared<AnswerOptions>();
-  CLI::App* command = family.add_subcommand(
-      "answer", "Answer an auditor's challenge with this host's GPUs and TPM, or through BMCs");
+  add_required(command, "challenge", options->challenge,
+               "Challenge file from the auditor, or - for standard input");
+  command.add_option("--out", options->out,
+                     "Output file or directory, or - for standard output; %N is replaced by the "
+                     "host name (default: NAME.HOST.answer beside the challenge)");
   command
-      ->add_option("challenge", options->challenge,
-                   "Challenge file from the auditor, or - for standard input")
-      ->required();
-  command->add_option("--out", options->out,
-                      "Output file or directory, or - for standard output; %N is replaced by the "
-                      "host name (default: NAME.HOST.answer beside the challenge)");
-  command
-      ->add_option("--site,--hall", options->overrides.site,
-                   "Site of this host, as named in the challenge or, if that has no sites, in the "
-                   "auditor's list (default: the challenge's only site)")
+      .add_option("--site", options->overrides.site,
+                  "Site of this host, as named in the challenge or, if that has no sites, in the "
+                  "auditor's list (default: the challenge's only site)")
       ->envname("DAYMARK_HALL");
   command
-      ->add_option(
+      .add_option(
           "--tpm", options->tpm,
           "TPM to use: swtpm:…, device:… or none (default: /dev/tpmrm0 if it can be opened)")
       ->envname("DAYMARK_TPM");
-  command->add_option(
+  command.add_option(
       "--tpm-key-out", options->tpm_key,
       "Also write the TPM's public key to this file, for the auditor's --tpm-key option");
-  command->add_option(
+  command.add_option(
       "--host", options->overrides.host,
       "Host name to report, for example in a container (default: the machine's name)");
   command
-      ->add_option("--chassis", options->overrides.chassis,
-                   "Chassis serial to report if the auditor lists servers (default: from the "
-                   "firmware, which only root can read)")
+      .add_option("--chassis", options->overrides.chassis,
+                  "Chassis serial to report if the auditor lists servers (default: from the "
+                  "firmware, which only root can read)")
       ->envname("DAYMARK_CHASSIS");
-  command->add_flag("--anyway", options->anyway,
-                    "Answer even if this machine's clock is outside the challenge's time window");
-  command->add_option("--dir", options->directory, home_help);
-  add_bmc_options(*command, options->bmcs,
+  command.add_flag("--anyway", options->anyway,
+                   "Answer even if this machine's clock is outside the challenge's time window");
+  command.add_option("--dir", options->directory, home_help);
+  add_bmc_options(command, options->bmcs,
                   "Answer for other servers by querying their BMCs over Redfish")
       ->excludes("--host", "--tpm-key-out");
-  command->footer(
+  command.footer(
       "Examples:\n"
       "  daymark audit answer site.challenge --site B --out node7.answer\n"
       "  srun --nodes 8 --ntasks-per-node 1 --gres gpu:8 daymark audit answer "
@@ -133,7 +129,7 @@ void add_stocktake_answer(CLI::App& family, Session& session) {
       "  daymark audit answer site.challenge --bmcs bmcs.csv --credentials logins.csv --out "
       "answers\n"
       "Exit status with --bmcs: 0 if every GPU of every BMC returned a report, otherwise 1");
-  on_run_translated(session, *command,
+  on_run_translated(session, command,
                     [options, &session] { return answer_challenge(*options, session); });
 }
 

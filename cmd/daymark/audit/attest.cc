@@ -61,22 +61,19 @@ Outcome<Exit> attest_machine(const AttestMachineOptions& options, const Session&
 
 }  // namespace
 
-void add_stocktake_attest(CLI::App& family, Session& session) {
+void define_audit_attest(CLI::App& command, Session& session) {
   auto options = std::make_shared<AttestMachineOptions>();
-  CLI::App* command = family.add_subcommand(
-      "attest", "Show this machine's endorsement key, or answer from inside the audit image");
-  command->add_option("--collector", options->collector,
-                      "URL of the auditor's collector; the answer counts only if this machine "
-                      "booted the approved image");
+  command.add_option("--collector", options->collector,
+                     "URL of the auditor's collector; the answer counts only if this machine "
+                     "booted the approved image");
   command
-      ->add_option("--tpm", options->tpm, "TPM to use: swtpm:… or device:… (default: /dev/tpmrm0)")
+      .add_option("--tpm", options->tpm, "TPM to use: swtpm:… or device:… (default: /dev/tpmrm0)")
       ->envname("DAYMARK_TPM");
-  command->footer(
+  command.footer(
       "Example: daymark audit attest\n"
       "Exit status with --collector: 0 if the answer was accepted, 1 if it was rejected, and "
-      "higher "
-      "if it was not delivered");
-  session.on_run(*command, [options, &session] { return attest_machine(*options, session); });
+      "higher if it was not delivered");
+  session.on_run(command, [options, &session] { return attest_machine(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -11,11 +11,9 @@ namespace daymark::cli {
 
 CLI::Option* add_bmc_options(CLI::App& command, BmcArguments& arguments,
                              const std::string& purpose) {
-  CLI::Option* const list =
-      command.add_option("--bmcs", arguments.list,
-                         purpose +
-                             "; a CSV file "
-                             "with the column BMC, and optionally Host, Site and TLS pin");
+  CLI::Option* const list = command.add_option(
+      "--bmcs", arguments.list,
+      purpose + "; a CSV file with the column BMC, and optionally Host, Site and TLS pin");
   const auto add = [&](const char* name, std::string& value, const char* help) {
     return command.add_option(name, value, help)->needs(list);
   };

@@ -63,9 +63,9 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
   census::CensusInput input;
   input.at = session.clock()->now();
   if (!options.at.empty()) {
-    DAYMARK_TRY(input.at, time_argument("--at", options.at));
+    DAYMARK_TRY(input.at, time_argument("--as-of", options.at));
   }
-  DAYMARK_TRY(input.within, duration_argument("--within", options.within));
+  DAYMARK_TRY(input.within, duration_argument("--max-age", options.within));
   DAYMARK_TRY(input.rate, rate_of(options));
   DAYMARK_TRY(auto packed, fleet_store().read_lists());
   std::vector<census::List> lists;
@@ -82,7 +82,7 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
   DAYMARK_CHECK(write_files(options, census, session.language()));
   std::string notes;
   if (!checks_locations)
-    notes = "Beacon measurements were not checked. Add --locations to check them.\n";
+    notes = "Beacon measurements were not checked. Add --check-locations to check them.\n";
   if (options.keep) {
     DAYMARK_TRY(const std::string file, fleet_store().write_baseline(census::baseline_of(census)));
     notes += "Saved as the baseline for the next census: " + file + "\n";
@@ -95,33 +95,29 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
 
 }  // namespace
 
-void add_fleet_census(CLI::App& family, Session& session) {
+void define_audit_census(CLI::App& command, Session& session) {
   auto options = std::make_shared<CensusOptions>();
-  CLI::App* command = family.add_subcommand(
-      "census", "Count the GPUs that are listed, enrolled, attested, silent or missing");
-  command->add_option("--at", options->at,
-                      "Take the census as of this time (RFC 3339; default: now)");
+  command.add_option("--as-of", options->at,
+                     "Take the census as of this time (RFC 3339; default: now)");
+  add_with_default(command, "--max-age", options->within,
+                   "Maximum age of a GPU's latest attestation before the GPU counts as silent");
+  command.add_flag("--keep", options->keep, "Save this census as the baseline for the next one");
   command
-      ->add_option("--within", options->within,
-                   "Maximum age of a GPU's latest attestation before the GPU counts as silent")
-      ->capture_default_str();
-  command->add_flag("--keep", options->keep, "Save this census as the baseline for the next one");
-  command
-      ->add_option(
+      .add_option(
           "--yearly-failures", options->yearly_percent,
           "Expected percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
       ->check(CLI::Range(0.001, 100.0));
-  command->add_flag("--locations,--places", options->locations,
-                    "Use beacon measurements to find keys that are in two locations, even in a "
-                    "fleet of more than 256 GPUs (checks about 100 GPUs per second)");
-  command->add_option("--rows", options->rows, "Maximum number of GPUs to list by name")
-      ->capture_default_str();
-  command->add_option("--csv", options->csv, "Also write all GPUs to this CSV file");
-  command->add_option("--html", options->html, "Also write a report to this HTML file");
-  add_authority_options(*command, options->authority,
+  command.add_flag("--check-locations", options->locations,
+                   "Use beacon measurements to find keys that are in two locations, even in a "
+                   "fleet of more than 256 GPUs (checks about 100 GPUs per second)");
+  add_with_default(command, "--max-listed", options->rows,
+                   "Maximum number of GPUs to list by name");
+  command.add_option("--csv", options->csv, "Also write all GPUs to this CSV file");
+  command.add_option("--html", options->html, "Also write a report to this HTML file");
+  add_authority_options(command, options->authority,
                         "URL of the authority (default: the one started by `daymark up`)");
-  command->footer("Example: daymark audit census --keep --csv december.csv --html december.html");
-  session.on_run(*command, [options, &session] { return count_fleet(*options, session); });
+  command.footer("Example: daymark audit census --keep --csv december.csv --html december.html");
+  session.on_run(command, [options, &session] { return count_fleet(*options, session); });
 }
 
 }  // namespace daymark::cli

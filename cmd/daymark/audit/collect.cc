@@ -79,23 +79,18 @@ Outcome<Exit> collect_image_answers(const CollectAnswersOptions& options, const 
 
 }  // namespace
 
-void add_stocktake_collect(CLI::App& family, Session& session) {
+void define_audit_collect(CLI::App& command, Session& session) {
   auto options = std::make_shared<CollectAnswersOptions>();
-  CLI::App* command =
-      family.add_subcommand("collect", "Receive the answers of machines that boot the audit image");
-  command
-      ->add_option("challenge", options->challenge,
-                   "Challenge file from stocktake new --image, with its list and key beside it")
-      ->required();
-  command->add_option("--listen", options->listen, "IP address and port on which to serve HTTP")
-      ->capture_default_str();
-  command->add_flag("--allow-public", options->allow_public,
-                    "Allow an address other than loopback");
-  command->add_option("--out", options->out, "Directory for the answers")->required();
-  command->footer(
-      "Example: daymark audit collect site.challenge --listen 192.0.2.1:4470 --allow-public "
-      "--out answers");
-  on_run_translated(session, *command,
+  add_required(command, "challenge", options->challenge,
+               "Challenge file from stocktake new --audit-image, with its list and key beside it");
+  add_with_default(command, "--listen", options->listen,
+                   "IP address and port on which to serve HTTP");
+  command.add_flag("--allow-public", options->allow_public, "Allow an address other than loopback");
+  add_required(command, "--out", options->out, "Directory for the answers");
+  command.footer(
+      "Example: daymark audit collect site.challenge --listen 192.0.2.1:4470 --allow-public --out "
+      "answers");
+  on_run_translated(session, command,
                     [options, &session] { return collect_image_answers(*options, session); });
 }
 

@@ -62,7 +62,7 @@ Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) 
 
 void add_page_options(CLI::App& command, JudgeArguments& arguments) {
   CLI::Option* const page = command.add_option(
-      "--page", arguments.page, "Write a working paper (HTML) with totals and a sample to inspect");
+      "--html", arguments.page, "Write a working paper (HTML) with totals and a sample to inspect");
   const auto add = [&](const char* name, auto& value, const char* help) {
     return command.add_option(name, value, help)->needs(page);
   };
@@ -80,13 +80,10 @@ void add_page_options(CLI::App& command, JudgeArguments& arguments) {
 
 }  // namespace
 
-void add_stocktake_judge(CLI::App& family, Session& session) {
+void define_audit_compare(CLI::App& command, Session& session) {
   auto arguments = std::make_shared<JudgeArguments>();
-  CLI::App* command = family.add_subcommand(
-      "judge",
-      "Compare the answers with the inventory list and show what is proved or only reported");
   const auto add = [&](const char* name, auto& value, const char* help) {
-    return command->add_option(name, value, help);
+    return command.add_option(name, value, help);
   };
   add("files", arguments->input.files,
       "One or more challenges with overlapping windows, followed by answers of hosts or clouds, "
@@ -96,14 +93,14 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
       "List file that stocktake new wrote (default: NAME.list beside the challenge)")
       ->allow_extra_args(false);
   add("--before", arguments->input.before,
-      "Previous result (from --record or --json), to find GPUs that have moved");
+      "Previous result (from --save-record or --json), to find GPUs that have moved");
   add("--tpm-key", arguments->input.tpm_keys,
       "Public key file of a TPM that you know, which lets its host's report reach L2; can be "
       "repeated")
       ->allow_extra_args(false);
   add("--tpm-authorities", arguments->input.tpm_authorities,
       "Certificates of the TPM makers that you trust (PEM), to check endorsement certificates");
-  add("--simulation-root,--rehearsal-root", arguments->input.simulation_root,
+  add("--simulation-root", arguments->input.simulation_root,
       "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
   add("--ascend-root", arguments->input.ascend_root,
       "Root certificate that you trust for Ascend quotes; without it, Ascend NPUs are only "
@@ -115,18 +112,18 @@ void add_stocktake_judge(CLI::App& family, Session& session) {
       "Public key file of a beacon that you trust, or the SHA-256 of your own challenge; can be "
       "repeated")
       ->allow_extra_args(false);
-  add_country_options(*command, arguments->location);
-  add_page_options(*command, *arguments);
+  add_country_options(command, arguments->location);
+  add_page_options(command, *arguments);
   add("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
-  add("--record", arguments->input.record,
+  add("--save-record", arguments->input.record,
       "Also write the challenge, list and answers to one file that others can verify again; the "
       "record of another stocktake is kept as a numbered copy");
-  command->footer(
+  command.footer(
       "Example: daymark audit compare site.challenge *.answer --html site.html --save-record "
       "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, and "
       "trusted beacons confirm any countries that you gave; otherwise 1. With the audit image, a "
       "GPU that a confirmed machine reports need not sign.");
-  on_run_translated(session, *command,
+  on_run_translated(session, command,
                     [arguments, &session] { return judge_stocktake(*arguments, session); });
 }
 

@@ -50,7 +50,7 @@ Outcome<catalog::Chip> load_model(const ComputeOptions& options, const std::stri
   const auto devices = catalog::DeviceModels::load(options.catalog);
   const catalog::DeviceModel* const variant = devices ? devices->find_variant(model) : nullptr;
   if (variant != nullptr && known.find_model(model) != nullptr) {
-    return refuse(errc::usage_wrong, "--model",
+    return refuse(errc::usage_wrong, "--gpu-model",
                   fmt::format("The {} differs in speed or memory from the catalogue's {}, so the "
                               "challenge would not fit it. Add it to a copy of chips.csv, and give "
                               "its ID and --catalog.",
@@ -104,7 +104,7 @@ Outcome<double> free_bytes_of(const ComputeOptions& options, const compute::Chip
 Outcome<Exit> new_trial(const ComputeOptions& options, const Session& session) {
   compute::Task task = compute::trial_task(options.chips);
   if (!compute::is_for_processors(task)) {
-    return refuse(errc::usage_wrong, "--chips",
+    return refuse(errc::usage_wrong, "--gpus",
                   "That is too many GPUs for a trial on a CPU. Use a smaller number.");
   }
   crypto::SystemRandom().fill(task.seed);
@@ -119,12 +119,13 @@ Outcome<Exit> new_trial(const ComputeOptions& options, const Session& session) {
 
 Outcome<Exit> new_task(const ComputeOptions& options, const Session& session) {
   if (options.chips == 0 || options.chips > compute::chips_most) {
-    return refuse(errc::usage_wrong, "--chips",
+    return refuse(errc::usage_wrong, "--gpus",
                   fmt::format("The number of GPUs must be from 1 to {}.", compute::chips_most));
   }
   if (options.trial) return new_trial(options, session);
   if (options.model.empty())
-    return refuse(errc::usage_wrong, "--model", "Give a model such as h20-sxm, or use --trial.");
+    return refuse(errc::usage_wrong, "--gpu-model",
+                  "Give a model such as h20-sxm, or use --trial.");
   DAYMARK_TRY(const Millis length, duration_argument("--for", options.length));
   if (length < seconds(1) || length > minutes(20)) {
     return refuse(errc::usage_wrong, "--for",
@@ -348,91 +349,73 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
   return exit_of(checked.has_value() && (!took || compute::is_trial(task) || shown == task.chips));
 }
 
-void add_new_task(CLI::App& family, Session& session) {
+}  // namespace
+
+void define_audit_compute_new(CLI::App& command, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
   options->catalog = data_path("catalog");
-  CLI::App* command =
-      family.add_subcommand("new", "Create a compute challenge and print what an answer can show");
-  command->add_option("--model", options->model, "GPU model from the catalogue, such as h20-sxm");
-  command->add_option("--chips", options->chips, "Number of GPUs that the host claims to have")
-      ->capture_default_str();
+  command.add_option("--gpu-model", options->model,
+                     "GPU model from the catalogue, such as h20-sxm");
+  add_with_default(command, "--gpus", options->chips,
+                   "Number of GPUs that the host claims to have");
+  add_with_default(command, "--for", options->length,
+                   "How long the GPUs spend reading and hashing their memory, from 1s to 20m");
   command
-      ->add_option("--for", options->length,
-                   "How long the GPUs spend reading and hashing their memory, from 1s to 20m")
-      ->capture_default_str();
-  command
-      ->add_option("--outside", options->outside,
-                   "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
+      .add_option("--outside", options->outside,
+                  "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
       ->check(CLI::NonNegativeNumber);
-  command->add_option("--free-memory", options->free_mebibytes,
-                      "Free memory of each GPU, in MiB (default: 93% of the model's memory)");
-  command->add_flag("--trial", options->trial,
-                    "Create a small trial challenge that a CPU can answer");
-  command->add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
-  command->add_option("--out", options->out, "File to write")->required();
-  command->footer(
+  command.add_option("--free-memory", options->free_mebibytes,
+                     "Free memory of each GPU, in MiB (default: 93% of the model's memory)");
+  command.add_flag("--trial", options->trial,
+                   "Create a small trial challenge that a CPU can answer");
+  command.add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
+  add_required(command, "--out", options->out, "File to write");
+  command.footer(
       "Example: daymark audit compute new --gpu-model h20-sxm --gpus 8 --out site.compute");
-  on_run_translated(session, *command, [options, &session] { return new_task(*options, session); });
+  on_run_translated(session, command, [options, &session] { return new_task(*options, session); });
 }
 
-void add_answer_task(CLI::App& family, Session& session) {
+void define_audit_compute_answer(CLI::App& command, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
   options->catalog = data_path("catalog");
-  CLI::App* command = family.add_subcommand(
-      "answer", "Answer a compute challenge on the GPUs with OpenCL, or a trial on the CPU");
-  command->add_option("challenge", options->task, "Challenge file from the auditor")->required();
-  command->add_option("--out", options->out, "File to write (default: CHALLENGE.answer)");
-  command
-      ->add_option("--devices", options->devices,
-                   "OpenCL device numbers, one for each GPU, such as 0,1 (default: the first GPUs)")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-  command->add_option("--deadline", options->deadline,
-                      "Time that the auditor allows, such as 700s (default: from the catalogue)");
-  command->add_flag("--measure", options->measure_only,
-                    "Only measure the devices; exit 1 if they cannot meet the deadline");
-  command->footer("Example: daymark audit compute answer trial.compute");
-  on_run_translated(session, *command,
+  add_required(command, "challenge", options->task, "Challenge file from the auditor");
+  command.add_option("--out", options->out, "File to write (default: CHALLENGE.answer)");
+  add_repeatable(command, "--opencl-devices", options->devices,
+                 "OpenCL device numbers, one for each GPU, such as 0,1 (default: the first GPUs)")
+      ->delimiter(',');
+  command.add_option("--deadline", options->deadline,
+                     "Time that the auditor allows, such as 700s (default: from the catalogue)");
+  command.add_flag("--measure", options->measure_only,
+                   "Only measure the devices; exit 1 if they cannot meet the deadline");
+  command.footer("Example: daymark audit compute answer trial.compute");
+  on_run_translated(session, command,
                     [options, &session] { return answer_task(*options, session); });
 }
 
-void add_check_answer(CLI::App& family, Session& session) {
+void define_audit_compute_check(CLI::App& command, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
   options->catalog = data_path("catalog");
-  CLI::App* command = family.add_subcommand(
-      "check", "Check an answer; exit 1 if it is rejected or shows fewer GPUs than claimed");
-  command->add_option("challenge", options->task, "Original challenge file")->required();
-  command->add_option("answer", options->answer, "Answer file from the host")->required();
-  CLI::Option* took = command->add_option(
+  add_required(command, "challenge", options->task, "Original challenge file");
+  add_required(command, "answer", options->answer, "Answer file from the host");
+  CLI::Option* took = command.add_option(
       "--took", options->took,
       "Time from sending the challenge to receiving the answer, by your clock, such as 75s");
   command
-      ->add_option("--outside", options->outside,
-                   "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
+      .add_option("--outside", options->outside,
+                  "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
       ->check(CLI::NonNegativeNumber);
-  command->add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
-  CLI::Option* stocktake = command->add_option(
+  command.add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
+  CLI::Option* stocktake = command.add_option(
       "--stocktake", options->stocktake,
       "Challenge of the stocktake to write a result for; its .list file must be beside it");
-  CLI::Option* host = command->add_option("--host", options->host, "Host's name in the stocktake");
-  CLI::Option* out = command->add_option("--out", options->out, "Result file to write");
+  CLI::Option* host = command.add_option("--host", options->host, "Host's name in the stocktake");
+  CLI::Option* out = command.add_option("--out", options->out, "Result file to write");
   stocktake->needs(took, host, out);
   host->needs(stocktake);
   out->needs(stocktake);
-  command->footer("Example: daymark audit compute check site.compute node7.answer --took 75s");
-  on_run_translated(session, *command,
+  command.footer("Example: daymark audit compute check site.compute node7.answer --took 75s");
+  on_run_translated(session, command,
                     [options, &session] { return check_answer(*options, session); });
-}
-
-}  // namespace
-
-void add_stocktake_compute(CLI::App& family, Session& session) {
-  CLI::App* command = family.add_subcommand(
-      "compute", "Count GPUs that can't sign by timing a computation (experimental)");
-  command->require_subcommand(1);
-  add_new_task(*command, session);
-  add_answer_task(*command, session);
-  add_check_answer(*command, session);
 }
 
 }  // namespace daymark::cli

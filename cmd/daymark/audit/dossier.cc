@@ -150,8 +150,8 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
   DAYMARK_TRY(const dossier::Form form, dossier::form_of(request, data));
   if (options.from.empty()) {
     if (!options.blank.empty()) return write_blank(options.blank, form, prompts_of(form), session);
-    return refuse(errc::usage_wrong, "--from",
-                  "Give the directory that contains the evidence with --from.");
+    return refuse(errc::usage_wrong, "--evidence",
+                  "Give the directory that contains the evidence with --evidence.");
   }
   DAYMARK_CHECK(check_page_names(options));
   DAYMARK_CHECK(read_request(options, session, request));
@@ -170,64 +170,59 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
 
 }  // namespace
 
-void add_dossier(CLI::App& app, Session& session) {
+void define_audit_dossier(CLI::App& command, Session& session) {
   auto options = std::make_shared<DossierOptions>();
-  CLI::App* command = app.add_subcommand(
-      "dossier", "Answer a regulator's questions, clause by clause, from a directory of evidence");
-  command->add_option("--form", options->form,
-                      "Name of a built-in form, or the path of your own (JSON)");
-  command->add_flag("--forms", options->forms, "List the built-in forms");
-  command->add_option(
-      "--from", options->from,
+  command.add_option("--form", options->form,
+                     "Name of a built-in form, or the path of your own (JSON)");
+  command.add_flag("--forms", options->forms, "List the built-in forms");
+  command.add_option(
+      "--evidence", options->from,
       "Directory of evidence that other commands wrote; files are recognised by their content");
-  CLI::Option* const out = command->add_option("--out", options->out, "Page to write (HTML)");
+  CLI::Option* const out = command.add_option("--out", options->out, "Page to write (HTML)");
   command
-      ->add_flag("--with-evidence", options->with_evidence,
-                 "Copy the evidence to a directory beside the page")
+      .add_flag("--with-evidence", options->with_evidence,
+                "Copy the evidence to a directory beside the page")
       ->needs(out);
-  command->add_option("--todo", options->todo, "To-do list to write for the submitter (HTML)");
+  command.add_option("--todo", options->todo, "To-do list to write for the submitter (HTML)");
+  add_repeatable(command, "--trust", options->trust,
+                 "Signer to trust: a charter's fingerprint, the SHA-256 of your own challenge, a "
+                 "nonce that you sent to a cloud, a chip ID or a public key file; can be repeated");
+  command.add_option("--location", options->place,
+                     "Declared location of the GPUs: country codes such as SG,MY, or LAT,LON,KM");
   command
-      ->add_option(
-          "--trust", options->trust,
-          "Signer to trust: a charter's fingerprint, the SHA-256 of your own challenge, a "
-          "nonce that you sent to a cloud, a chip ID or a public key file; can be repeated")
-      ->allow_extra_args(false);
-  command->add_option("--location,--place", options->place,
-                      "Declared location of the GPUs: country codes such as SG,MY, or LAT,LON,KM");
-  command
-      ->add_option(
+      .add_option(
           "--not-country", options->not_countries,
           "Countries that the GPUs are declared not to be in, as codes or groups such as D:5,MO")
       ->delimiter(',');
-  command->add_option("--as-of", options->as_of,
-                      "Time of the dossier, such as 2027-01-31T12:00:00Z; later evidence does not "
-                      "count (default: now)");
-  command->add_option("--max-age", options->max_age,
-                      "Maximum age of evidence that counts (default: 90d)");
-  CLI::Option* const serials = command->add_option(
+  command.add_option("--as-of", options->as_of,
+                     "Time of the dossier, such as 2027-01-31T12:00:00Z; later evidence does not "
+                     "count (default: now)");
+  command.add_option("--max-age", options->max_age,
+                     "Maximum age of evidence that counts (default: 90d)");
+  CLI::Option* const serials = command.add_option(
       "--serials", options->serials,
       "List of the GPUs that the dossier covers, as CSV or .xlsx (default: all in the evidence)");
-  add_inventory_options(*command, options->inventory, serials);
-  command->add_option(
+  add_inventory_options(command, options->inventory, serials);
+  command.add_option(
       "--allow", options->allow,
       "List of allowed destinations, to compare with the records of outbound traffic");
-  command->add_option("--ascend-root", options->ascend_root,
-                      "Root certificate for the quotes of Ascend NPUs in stocktakes (PEM or DER)");
-  command->add_option(
+  command.add_option("--ascend-root", options->ascend_root,
+                     "Root certificate for the quotes of Ascend NPUs in stocktakes (PEM or DER)");
+  command.add_option(
       "--simulation-root", options->simulation_root,
       "For simulations: verify stocktakes against this root certificate (PEM), not NVIDIA's");
-  command->add_option("--submitter", options->submitter,
-                      "Name of the submitter, for the cover page");
-  command->add_option("--recipient", options->recipient,
-                      "Name of the recipient, for the cover page");
-  command->add_option(
+  command.add_option("--submitter", options->submitter,
+                     "Name of the submitter, for the cover page");
+  command.add_option("--recipient", options->recipient,
+                     "Name of the recipient, for the cover page");
+  command.add_option(
       "--blank", options->blank,
-      "Write a template for written answers; with --from, it also lists the differences");
-  command->footer(
+      "Write a template for written answers; with --evidence, it also lists the differences");
+  command.footer(
       "Example: daymark audit dossier --form h20-buyers --evidence evidence --out dossier.html "
       "--with-evidence\nExit status: 1 if evidence is invalid, contradicts an answer or differs "
       "without an explanation; 0 does not mean that anything is proved");
-  on_run_translated(session, *command,
+  on_run_translated(session, command,
                     [options, &session] { return run_dossier(*options, session); });
 }
 

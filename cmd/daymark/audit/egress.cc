@@ -170,64 +170,56 @@ Outcome<Exit> verify_egress(const std::string& file, const std::string& signer,
 
 }  // namespace
 
-void add_audit_egress(CLI::App& family, Session& session) {
+void define_audit_egress(CLI::App& command, Session& session) {
   auto options = std::make_shared<EgressOptions>();
-  CLI::App* command = family.add_subcommand(
-      "egress", "Record this machine's outbound traffic by process, destination and bytes");
   CLI::Option* out =
-      command->add_option("--out", options->out,
-                          "Record file to write. An interrupted recording in this file is resumed");
-  command->add_option("--for", options->span, "How long to record")
-      ->capture_default_str()
-      ->needs(out);
-  CLI::Option* group = command->add_option(
+      command.add_option("--out", options->out,
+                         "Record file to write. An interrupted recording in this file is resumed");
+  add_with_default(command, "--for", options->span, "How long to record")->needs(out);
+  CLI::Option* group = command.add_option(
       "--cgroup", options->group,
       "Record only the cgroup in this directory and its descendants (default: the whole machine)");
   group->needs(out);
   command
-      ->add_option(
+      .add_option(
           "--key", options->key,
           fmt::format(
               "Signing key: {} (default: egress.key next to the record, created if it is missing)",
               signer_help))
       ->needs(out);
-  command
-      ->add_option("--save-every", options->save_every,
+  add_with_default(command, "--save-every", options->save_every,
                    "Interval between saves, which is the most that a crash can lose")
-      ->capture_default_str()
       ->needs(out);
   command
-      ->add_flag(
+      .add_flag(
           "--tables", options->only_tables,
           "Poll the kernel's TCP socket tables even if eBPF is available to count every packet")
       ->needs(out)
       ->excludes(group);
   CLI::Option* show =
-      command->add_option("--show", options->show, "Print this record instead of recording")
+      command.add_option("--print", options->show, "Print this record instead of recording")
           ->excludes(out);
-  command->add_option("--csv", options->csv, "Also write the record's flows to this CSV file")
+  command.add_option("--csv", options->csv, "Also write the record's flows to this CSV file")
       ->needs(show);
-  add_egress_allow(*command, options->allow);
-  command->footer("Example: daymark audit egress --for 24h --out egress.record");
-  session.on_run(*command, [options, &session]() -> Outcome<Exit> {
+  add_egress_allow(command, options->allow);
+  command.footer("Example: daymark audit egress --for 24h --out egress.record");
+  session.on_run(command, [options, &session]() -> Outcome<Exit> {
     if (!options->show.empty()) return show_egress(*options, session);
     if (!options->out.empty()) return record_egress(*options, session);
     return refuse(errc::usage_wrong, "daymark audit egress",
-                  "Use --out FILE to write a record, or --show FILE to read one.");
+                  "Use --out FILE to write a record, or --print FILE to read one.");
   });
 }
 
-void add_verify_egress(CLI::App& family, Session& session) {
+void define_verify_egress(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
   auto signer = std::make_shared<std::string>();
   auto allow = std::make_shared<std::string>();
-  CLI::App* command =
-      family.add_subcommand("egress", "Verify a record of a machine's outbound traffic");
-  command->add_option("file", *file, "Record file from `daymark audit egress`")->required();
-  command->add_option("--signer", *signer, "Public key file of the signer that you trust");
-  add_egress_allow(*command, *allow);
-  command->footer("Example: daymark verify egress egress.record --signer egress.pub");
-  session.on_run(*command, [file, signer, allow, &session] {
+  add_required(command, "file", *file, "Record file from `daymark audit egress`");
+  command.add_option("--signer", *signer, "Public key file of the signer that you trust");
+  add_egress_allow(command, *allow);
+  command.footer("Example: daymark verify egress egress.record --signer egress.pub");
+  session.on_run(command, [file, signer, allow, &session] {
     return verify_egress(*file, *signer, *allow, session);
   });
 }

@@ -3,9 +3,4 @@
 
 #include "common/session.h"
 
-namespace daymark::cli {
-
-void add_audit_egress(CLI::App& family, Session& session);
-void add_verify_egress(CLI::App& family, Session& session);
-
-}  // namespace daymark::cli
+namespace daymark::cli {}  // namespace daymark::cli

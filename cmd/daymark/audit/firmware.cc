@@ -43,27 +43,23 @@ Outcome<Exit> compare_firmware(const FirmwareArguments& arguments, const Session
 
 }  // namespace
 
-void add_evidence_compare(CLI::App& evidence, Session& session) {
+void define_audit_firmware(CLI::App& command, Session& session) {
   auto arguments = std::make_shared<FirmwareArguments>();
-  CLI::App* command = evidence.add_subcommand(
-      "compare", "Find GPUs whose signed firmware measurements differ from those of similar GPUs");
-  command
-      ->add_option("file", arguments->files,
-                   "Stocktake records and NVIDIA evidence files; a report without certificates "
-                   "needs NAME.pem or chain.pem beside it")
-      ->required();
-  command->add_option("--export", arguments->export_to,
-                      "New file for a list of the measurements, without serials or device "
-                      "identities, to give to another party");
-  command->add_option("--against", arguments->against,
-                      "Also compare with the list that another party exported");
-  command->add_option(
+  add_required(command, "file", arguments->files,
+               "Stocktake records and NVIDIA evidence files; a report without certificates needs "
+               "NAME.pem or chain.pem beside it");
+  command.add_option("--export", arguments->export_to,
+                     "New file for a list of the measurements, without serials or device "
+                     "identities, to give to another party");
+  command.add_option("--against", arguments->against,
+                     "Also compare with the list that another party exported");
+  command.add_option(
       "--simulation-root", arguments->simulation_root,
       "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
-  command->footer(
+  command.footer(
       "Example: daymark audit firmware site.record --against partner.json\nExit status: 0 if all "
       "GPUs match, 1 if any differs or is undecided");
-  session.on_run(*command, [arguments, &session] { return compare_firmware(*arguments, session); });
+  session.on_run(command, [arguments, &session] { return compare_firmware(*arguments, session); });
 }
 
 }  // namespace daymark::cli

@@ -3,8 +3,4 @@
 
 #include "common/session.h"
 
-namespace daymark::cli {
-
-void add_evidence_compare(CLI::App& evidence, Session& session);
-
-}  // namespace daymark::cli
+namespace daymark::cli {}  // namespace daymark::cli

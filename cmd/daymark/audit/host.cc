@@ -101,39 +101,29 @@ Outcome<Exit> audit(const AuditOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_audit(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "audit", "Inspect a machine's security features, outbound traffic and model servers");
-  family->require_subcommand(1);
-  add_audit_egress(*family, session);
-  add_audit_serving(*family, session);
+void define_audit_host(CLI::App& command, Session& session) {
   auto options = std::make_shared<AuditOptions>();
-  CLI::App* command = family->add_subcommand("host",
-                                             "Report which evidence this host can provide (changes "
-                                             "nothing, sends nothing and does not query the TPM)");
-  command->add_option(
-      "--list", options->list,
-      "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
-  command->add_option(
+  command.add_option("--vulnerabilities", options->list,
+                     "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
+  command.add_option(
       "--management", options->management,
       "JSON file of management functions to look for (default: the list shipped with Daymark)");
-  command->add_option("--since", options->since,
-                      "List the controls and firmware messages that changed since this release of "
-                      "NVIDIA's open driver, such as 590.48.01");
-  command->add_option("--driver-table", options->driver_table,
-                      "CSV file of the driver's controls and firmware messages in each release "
-                      "(default: the table shipped with Daymark)");
-  command->add_option("--egress", options->egress,
-                      "Also show this record from `daymark audit egress`");
-  command->add_option("--root", options->root,
-                      "Inspect the files under this directory instead of /");
-  command->add_option("--nvml", options->nvml,
-                      "Name or path of NVIDIA's management library (NVML)");
-  command->add_option(
+  command.add_option("--since", options->since,
+                     "List the controls and firmware messages that changed since this release of "
+                     "NVIDIA's open driver, such as 590.48.01");
+  command.add_option("--driver-table", options->driver_table,
+                     "CSV file of the driver's controls and firmware messages in each release "
+                     "(default: the table shipped with Daymark)");
+  command.add_option("--egress", options->egress,
+                     "Also show this record from `daymark audit egress`");
+  command.add_option("--root", options->root,
+                     "Inspect the files under this directory instead of /");
+  command.add_option("--nvml", options->nvml, "Name or path of NVIDIA's management library (NVML)");
+  command.add_option(
       "--describe", options->describe,
       "Write the driver's description of the GPUs to this file, so that a TPM quote can cover it");
-  command->footer("Example: daymark audit host --describe host.json");
-  session.on_run(*command, [options, &session] { return audit(*options, session); });
+  command.footer("Example: daymark audit host --describe host.json");
+  session.on_run(command, [options, &session] { return audit(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -20,7 +20,7 @@ namespace daymark::cli {
 void add_image_options(CLI::App& command, ImageOptions& options) {
   CLI::Option* const image =
       command
-          .add_option("--image", options.measurements,
+          .add_option("--audit-image", options.measurements,
                       "Accept only answers from the audit image with these measurements (its JSON "
                       "file); the list needs a column \"Endorsement key\"; can be repeated")
           ->needs("--beacon");
@@ -35,7 +35,7 @@ Outcome<crypto::SecretKey> demand_image(const ImageOptions& options,
                                         stocktake::Challenge& challenge,
                                         stocktake::InventoryList& inventory, Random& random) {
   if (options.measurements.size() > stocktake::approved_images_max)
-    return refuse(errc::usage_wrong, "--image", "A challenge can approve at most 16 images.");
+    return refuse(errc::usage_wrong, "--audit-image", "A challenge can approve at most 16 images.");
   const crypto::SecretKey key{random.draw<32>()};
   stocktake::ImageRequirement requirement{crypto::ed25519_public(key), {}, {}};
   for (const std::string& file : options.measurements) {

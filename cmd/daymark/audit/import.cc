@@ -179,29 +179,27 @@ Outcome<Exit> import_lists(const ImportOptions& options, const Session& session)
 
 }  // namespace
 
-void add_fleet_import(CLI::App& family, Session& session) {
+void define_audit_import(CLI::App& command, Session& session) {
   auto options = std::make_shared<ImportOptions>();
-  CLI::App* command = family.add_subcommand(
-      "import", "Import inventory lists from NetBox, spreadsheets, nvidia-smi, sinfo or kubectl");
-  command->add_option("files", options->files,
-                      "Files to import: CSV, .xlsx, JSON, or the output of nvidia-smi -q -x, sinfo "
-                      "or kubectl get nodes -o json. Without files, show the saved lists");
-  command->add_flag("--apply", options->apply,
-                    "Save the lists; without this option nothing is changed");
-  command->add_option("--forget", options->forgotten, "Name of an imported list to remove")
+  command.add_option("files", options->files,
+                     "Files to import: CSV, .xlsx, JSON, or the output of nvidia-smi -q -x, sinfo "
+                     "or kubectl get nodes -o json. Without files, show the saved lists");
+  command.add_flag("--apply", options->apply,
+                   "Save the lists; without this option nothing is changed");
+  command.add_option("--forget", options->forgotten, "Name of an imported list to remove")
       ->expected(1)
       ->take_all();
-  command->add_option("--host", options->inventory.reading.host,
-                      "Host name for a list that does not contain one (default: the file name)");
-  add_inventory_options(*command, options->inventory);
+  command.add_option("--host", options->inventory.reading.host,
+                     "Host name for a list that does not contain one (default: the file name)");
+  add_inventory_options(command, options->inventory);
   // The arguments after the first one are files.
-  command->get_option("--column")->allow_extra_args(false);
-  command->add_option(
+  command.get_option("--column")->allow_extra_args(false);
+  command.add_option(
       "--charter", options->charter,
       "Charter file used to verify board return records (default: the installation's)");
-  command->add_option("--csv", options->csv, "Also write the GPUs to this CSV file");
-  command->footer("Example: daymark audit import netbox-inventory.csv smi/*.xml sinfo.txt --apply");
-  session.on_run(*command, [options, &session] { return import_lists(*options, session); });
+  command.add_option("--csv", options->csv, "Also write the GPUs to this CSV file");
+  command.footer("Example: daymark audit import netbox-inventory.csv smi/*.xml sinfo.txt --apply");
+  session.on_run(command, [options, &session] { return import_lists(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -220,23 +220,21 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
 
 }  // namespace
 
-void add_stocktake_new(CLI::App& family, Session& session) {
+void define_audit_new(CLI::App& command, Session& session) {
   auto options = std::make_shared<NewStocktakeOptions>();
-  CLI::App* command =
-      family.add_subcommand("new", "Create a challenge for the hosts from an inventory list");
   const auto add = [&](const char* name, auto& value, const char* help) {
-    return command->add_option(name, value, help);
+    return command.add_option(name, value, help);
   };
   add("--list", options->file,
       "Inventory file with the serials of GPUs, or with server serials and a GPU count")
       ->required();
-  add_inventory_options(*command, options->inventory);
+  add_inventory_options(command, options->inventory);
   add("--window", options->window, "How long hosts have to answer, such as 10m or 2h")
       ->capture_default_str();
   add("--from", options->from,
       "When the window opens, such as 2027-01-31T12:00:00Z (default: now)");
   add("--title", options->title, "Title of the stocktake, shown to the hosts and in the result");
-  add("--site,--hall", options->sites,
+  add("--site", options->sites,
       "Site as NAME=LAT,LON[,KM], where KM is the greatest distance that a host's round trips may "
       "allow (default: 500; 0 for no limit)");
   add("--beacon", options->beacons,
@@ -244,15 +242,15 @@ void add_stocktake_new(CLI::App& family, Session& session) {
       "--charter");
   add("--charter", options->charter,
       "Charter file that contains the keys and locations of the beacons");
-  add_image_options(*command, options->image);
+  add_image_options(command, options->image);
   add("--out", options->out,
       "Challenge file to write; your private list is written beside it as NAME.list")
       ->required();
-  command->add_flag("--replace", options->replace, "Overwrite an existing challenge and list");
-  command->footer(
+  command.add_flag("--overwrite", options->replace, "Overwrite an existing challenge and list");
+  command.footer(
       "Example: daymark audit new --list shipping.csv --window 10m --out site.challenge\n"
       "  --site north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
-  on_run_translated(session, *command,
+  on_run_translated(session, command,
                     [options, &session] { return make_stocktake(*options, session); });
 }
 

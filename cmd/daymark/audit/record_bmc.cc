@@ -46,18 +46,16 @@ Outcome<Exit> record_one_bmc(const RecordBmcOptions& options, const Session& ses
 
 }  // namespace
 
-void add_stocktake_record_bmc(CLI::App& family, Session& session) {
+void define_audit_record_bmc(CLI::App& command, Session& session) {
   auto options = std::make_shared<RecordBmcOptions>();
-  CLI::App* command = family.add_subcommand(
-      "record-bmc", "Save a BMC's resources for a bug report, without serial numbers or secrets");
-  add_bmc_options(*command, options->bmcs, "List of BMCs")->required();
-  command->add_option("--host", options->host, "Server to record, if the list has several");
-  command->add_option("--out", options->out, "File to write (JSON)")->required();
-  command->footer(
+  add_bmc_options(command, options->bmcs, "List of BMCs")->required();
+  command.add_option("--host", options->host, "Server to record, if the list has several");
+  add_required(command, "--out", options->out, "File to write (JSON)");
+  command.footer(
       "Example: daymark audit record-bmc --bmcs bmcs.csv --credentials credentials.csv --host "
       "node1 --out bmc.json\n"
       "Exit status: 1 if some resources could not be read");
-  session.on_run(*command, [options, &session] { return record_one_bmc(*options, session); });
+  session.on_run(command, [options, &session] { return record_one_bmc(*options, session); });
 }
 
 }  // namespace daymark::cli

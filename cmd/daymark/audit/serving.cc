@@ -65,27 +65,20 @@ Outcome<Exit> audit_servers(const ServingOptions& options, const Session& sessio
 
 }  // namespace
 
-void add_audit_serving(CLI::App& family, Session& session) {
+void define_audit_serving(CLI::App& command, Session& session) {
   auto options = std::make_shared<ServingOptions>();
-  CLI::App* command = family.add_subcommand("serving",
-                                            "Report the versions, models and exposed endpoints of "
-                                            "Triton and vLLM servers (changes nothing)");
-  command
-      ->add_option("--triton", options->triton,
-                   "URL of a Triton server (repeatable). Without --triton or --vllm, the servers "
-                   "running on this machine are inspected")
-      ->allow_extra_args(false);
-  command->add_option("--vllm", options->vllm, "URL of a vLLM server (repeatable)")
-      ->allow_extra_args(false);
-  command->add_option(
-      "--list", options->list,
-      "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
-  command->add_option("--tls-ca", options->trust.ca_file,
-                      "CA certificates to trust for HTTPS, in PEM format (default: the system's)");
-  command->add_option("--tls-pin", options->trust.pin,
-                      "SHA-256 of the server's public key, for HTTPS");
-  command->footer("Example: daymark audit serving --triton http://127.0.0.1:8000");
-  session.on_run(*command, [options, &session] { return audit_servers(*options, session); });
+  add_repeatable(command, "--triton", options->triton,
+                 "URL of a Triton server (repeatable). Without --triton or --vllm, the servers "
+                 "running on this machine are inspected");
+  add_repeatable(command, "--vllm", options->vllm, "URL of a vLLM server (repeatable)");
+  command.add_option("--vulnerabilities", options->list,
+                     "JSON file of known vulnerabilities (default: the list shipped with Daymark)");
+  command.add_option("--tls-ca", options->trust.ca_file,
+                     "CA certificates to trust for HTTPS, in PEM format (default: the system's)");
+  command.add_option("--tls-pin", options->trust.pin,
+                     "SHA-256 of the server's public key, for HTTPS");
+  command.footer("Example: daymark audit serving --triton http://127.0.0.1:8000");
+  session.on_run(command, [options, &session] { return audit_servers(*options, session); });
 }
 
 }  // namespace daymark::cli

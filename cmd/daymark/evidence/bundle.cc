@@ -103,39 +103,30 @@ Outcome<Exit> verify(const std::string& file, const std::string& trust, const Se
 
 }  // namespace
 
-void add_bundle(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("bundle", "Create evidence bundles that third parties can verify offline");
-  family->require_subcommand(1);
+void define_evidence_bundle(CLI::App& command, Session& session) {
   auto options = std::make_shared<MakeOptions>();
-  CLI::App* command =
-      family->add_subcommand("make", "Collect the evidence of one GPU's history into a bundle");
-  add_authority_options(*command, options->authority);
-  command->add_option("--chip", options->chip, std::string("The GPU's ") + chip_help)->required();
-  command->add_option("--charter", options->charter,
-                      "The fleet's first charter file, if the authority does not serve it");
-  CLI::Option* report = command->add_option(
-      "--report", options->report, "Attestation report from the device, to include in the bundle");
+  add_authority_options(command, options->authority);
+  add_required(command, "--gpu", options->chip, std::string("The GPU's ") + chip_help);
+  command.add_option("--charter", options->charter,
+                     "The fleet's first charter file, if the authority does not serve it");
+  CLI::Option* report =
+      command.add_option("--gpu-report", options->report,
+                         "Attestation report from the device, to include in the bundle");
   CLI::Option* chain =
-      command->add_option("--chain", options->chain, "Certificate chain for --report (PEM)");
+      command.add_option("--chain", options->chain, "Certificate chain for --gpu-report (PEM)");
   report->needs(chain);
-  command->add_option("--out", options->out, "Bundle file to write")->required();
-  command->footer("Example: daymark evidence bundle --gpu gpu0 --out c.bundle");
-  session.on_run(*command, [options, &session] { return make(*options, session); });
+  add_required(command, "--out", options->out, "Bundle file to write");
+  command.footer("Example: daymark evidence bundle --gpu gpu0 --out c.bundle");
+  session.on_run(command, [options, &session] { return make(*options, session); });
+}
 
-  CLI::App* verification = app.add_subcommand("verify", "Verify evidence from others, offline");
-  verification->require_subcommand(1);
+void define_verify_bundle(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>();
-  CLI::App* check = verification->add_subcommand("bundle", "Verify a bundle of one GPU's history");
-  check->add_option("file", *file, "Bundle")->required();
-  check->add_option("--trust", *trust, "Fingerprint of the charter that you trust");
-  check->footer("Example: daymark verify bundle chip.bundle --trust 3ba5…");
-  session.on_run(*check, [file, trust, &session] { return verify(*file, *trust, session); });
-  add_verify_tpm(*verification, session);
-  add_verify_egress(*verification, session);
-  add_verify_releases(*verification, session);
-  add_verify_pods(*verification, session);
+  add_required(command, "file", *file, "Bundle");
+  command.add_option("--trust", *trust, "Fingerprint of the charter that you trust");
+  command.footer("Example: daymark verify bundle chip.bundle --trust 3ba5…");
+  session.on_run(command, [file, trust, &session] { return verify(*file, *trust, session); });
 }
 
 }  // namespace daymark::cli

@@ -139,32 +139,23 @@ Outcome<Exit> run_evidence_fetch(const CollateralOptions& options, const Session
 
 }  // namespace
 
-void add_evidence_fetch(CLI::App& evidence, Session& session) {
+void define_evidence_fetch(CLI::App& command, Session& session) {
   auto options = std::make_shared<CollateralOptions>();
-  CLI::App* command = evidence.add_subcommand(
-      "fetch", "Download the collateral that evidence needs from Intel, AMD and NVIDIA");
-  command
-      ->add_option(
-          "file", options->files,
-          "A GPU cloud's answer (JSON), a TDX quote, an SEV-SNP report or an NVIDIA report")
-      ->required();
-  command
-      ->add_option("--out", options->out,
-                   "Directory for `verify evidence --collateral`; the files in it are kept")
-      ->required();
-  command->add_option("--chain", options->chain,
-                      "Certificate chain of a report that has none (PEM, leaf first)");
+  add_required(command, "file", options->files,
+               "A GPU cloud's answer (JSON), a TDX quote, an SEV-SNP report or an NVIDIA report");
+  add_required(command, "--out", options->out,
+               "Directory for `verify evidence --collateral`; the files in it are kept");
+  command.add_option("--chain", options->chain,
+                     "Certificate chain of a report that has none (PEM, leaf first)");
   for (const MirrorOption& option : mirror_options) {
-    command->add_option(option.name, (options->services.*option.service).url, option.help)
-        ->capture_default_str();
+    add_with_default(command, option.name, (options->services.*option.service).url, option.help);
   }
-  command->add_option("--nvidia-key-file", options->key_file,
-                      "File with an NGC service key for both of NVIDIA's services (mode 0600)");
-  command->add_option(
-      "--tls-ca", options->ca_file,
-      "CA certificates to trust for mirrors, in PEM format (default: the system's)");
-  command->footer("Example: daymark evidence fetch answer.json --out collateral");
-  session.on_run(*command, [options, &session] { return run_evidence_fetch(*options, session); });
+  command.add_option("--nvidia-key-file", options->key_file,
+                     "File with an NGC service key for both of NVIDIA's services (mode 0600)");
+  command.add_option("--tls-ca", options->ca_file,
+                     "CA certificates to trust for mirrors, in PEM format (default: the system's)");
+  command.footer("Example: daymark evidence fetch answer.json --out collateral");
+  session.on_run(command, [options, &session] { return run_evidence_fetch(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -66,35 +66,26 @@ Outcome<Exit> verify_proof(const VerifyOptions& options, const Session& session)
 
 }  // namespace
 
-void add_log(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("log", "Fetch and verify proofs from the public log, and monitor it");
-  family->require_subcommand(1);
+void define_evidence_log_proof(CLI::App& command, Session& session) {
   auto wanted = std::make_shared<ProofOptions>();
-  CLI::App* command =
-      family->add_subcommand("proof", "Fetch an order's log entry and its inclusion proof");
-  command->add_option("order", wanted->order, "Hash of the order")->required();
-  add_authority_options(*command, wanted->authority);
-  command
-      ->add_option("--out", wanted->out,
-                   "Prefix of the files to write: PREFIX.entry and PREFIX.tlog-proof")
-      ->required();
-  command->footer("Example: daymark evidence log-proof 5c1f… --authority URL --out suspend");
-  session.on_run(*command, [wanted, &session] { return proof(*wanted, session); });
+  add_required(command, "order", wanted->order, "Hash of the order");
+  add_authority_options(command, wanted->authority);
+  add_required(command, "--out", wanted->out,
+               "Prefix of the files to write: PREFIX.entry and PREFIX.tlog-proof");
+  command.footer("Example: daymark evidence log-proof 5c1f… --authority URL --out suspend");
+  session.on_run(command, [wanted, &session] { return proof(*wanted, session); });
+}
 
+void define_verify_log_proof(CLI::App& command, Session& session) {
   auto given = std::make_shared<VerifyOptions>();
-  CLI::App* check =
-      family->add_subcommand("verify", "Verify an inclusion proof offline against a charter");
-  check->add_option("--proof", given->proof, "Proof file (*.tlog-proof)")->required();
-  check->add_option("--entry", given->entry, "Log entry file (*.entry)")->required();
-  check->add_option("--charter", given->charter, "Charter file that lists the witnesses you trust")
-      ->required();
-  check->add_flag("--mirrors", given->mirrors, "Also require the mirrors' signatures");
-  check->footer(
+  add_required(command, "--proof", given->proof, "Proof file (*.tlog-proof)");
+  add_required(command, "--entry", given->entry, "Log entry file (*.entry)");
+  add_required(command, "--charter", given->charter,
+               "Charter file that lists the witnesses you trust");
+  command.add_flag("--mirrors", given->mirrors, "Also require the mirrors' signatures");
+  command.footer(
       "Example: daymark verify log-proof --proof s.tlog-proof --entry s.entry --charter c");
-  session.on_run(*check, [given, &session] { return verify_proof(*given, session); });
-  add_log_bench(*family, session);
-  add_log_monitor(*family, session);
+  session.on_run(command, [given, &session] { return verify_proof(*given, session); });
 }
 
 }  // namespace daymark::cli

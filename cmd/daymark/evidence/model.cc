@@ -64,8 +64,8 @@ Outcome<Exit> sign_folder(const ModelOptions& options, const Session& session) {
 }
 
 void add_hashing(CLI::App& command, ModelOptions& options) {
-  command.add_option("directory", options.folder, "The model's directory, or a single model file")
-      ->required();
+  add_required(command, "directory", options.folder,
+               "The model's directory, or a single model file");
   command.add_option("--threads", options.hashing.threads,
                      "Number of files to hash in parallel (default: the number of cores)");
   command.add_option(
@@ -73,39 +73,29 @@ void add_hashing(CLI::App& command, ModelOptions& options) {
       "Cache the digests of finished files here, so that an interrupted run can resume");
 }
 
-void add_sign(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ModelOptions>();
-  CLI::App* command = family.add_subcommand("sign", "Sign every file of a model");
-  add_hashing(*command, *options);
-  command->add_option("--key", options->key, "Private key (PKCS#8 PEM, mode 0600; P-256, P-384, …)")
-      ->required();
-  command->add_option("--out", options->bundle, "Signature bundle to write")->required();
-  add_ignored_paths(*command, options->ignored, "Path to exclude from the signature; repeatable");
-  command->footer(
-      "Example: daymark evidence sign-model llama/ --key maker.pem --out llama/model.sig");
-  session.on_run(*command, [options, &session] { return sign_folder(*options, session); });
-}
-
-void add_verify_model(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ModelOptions>();
-  CLI::App* command =
-      family.add_subcommand("verify", "Verify that a model is complete and matches its signature");
-  add_hashing(*command, *options);
-  command->add_option("--bundle", options->bundle, "OpenSSF model signature (Sigstore bundle)")
-      ->required();
-  add_model_trust(*command, options->trust);
-  command->footer(
-      "Example: daymark verify model llama/ --model-signature llama/model.sig --signer maker.pub");
-  session.on_run(*command, [options, &session] { return verify_folder(*options, session); });
-}
-
 }  // namespace
 
-void add_model(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("model", "Sign and verify the files of an AI model");
-  family->require_subcommand(1);
-  add_sign(*family, session);
-  add_verify_model(*family, session);
+void define_evidence_sign_model(CLI::App& command, Session& session) {
+  auto options = std::make_shared<ModelOptions>();
+  add_hashing(command, *options);
+  add_required(command, "--key", options->key,
+               "Private key (PKCS#8 PEM, mode 0600; P-256, P-384, …)");
+  add_required(command, "--out", options->bundle, "Signature bundle to write");
+  add_ignored_paths(command, options->ignored, "Path to exclude from the signature; repeatable");
+  command.footer(
+      "Example: daymark evidence sign-model llama/ --key maker.pem --out llama/model.sig");
+  session.on_run(command, [options, &session] { return sign_folder(*options, session); });
+}
+
+void define_verify_model(CLI::App& command, Session& session) {
+  auto options = std::make_shared<ModelOptions>();
+  add_hashing(command, *options);
+  add_required(command, "--model-signature", options->bundle,
+               "OpenSSF model signature (Sigstore bundle)");
+  add_model_trust(command, options->trust);
+  command.footer(
+      "Example: daymark verify model llama/ --model-signature llama/model.sig --signer maker.pub");
+  session.on_run(command, [options, &session] { return verify_folder(*options, session); });
 }
 
 }  // namespace daymark::cli

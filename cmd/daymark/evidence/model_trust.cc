@@ -8,17 +8,17 @@
 namespace daymark::cli {
 
 void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const char* words) {
-  command.add_option("--ignore,--ignore-paths", paths, words)->allow_extra_args(false);
+  add_repeatable(command, "--ignore", paths, words);
 }
 
 void add_model_trust(CLI::App& command, ModelTrustOptions& options) {
-  command.add_option("--key", options.key, "The signer's public key (PEM or JWK)");
+  command.add_option("--signer", options.key, "The signer's public key (PEM or JWK)");
   command.add_option("--ca", options.authorities,
                      "CA certificates that the signer's certificate must chain to (PEM)");
   command.add_option("--trust-root", options.trust_root,
                      "Sigstore's trusted_root.json, which lists the trusted transparency logs, "
                      "authorities and certificate logs");
-  command.add_option("--log-key", options.log_keys,
+  command.add_option("--sigstore-log-key", options.log_keys,
                      "Public key of a transparency log (PEM); repeatable");
   command.add_option("--tsa", options.timestamp_authority,
                      "Certificates of a timestamp authority (PEM)");
@@ -39,9 +39,9 @@ Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
   evidence::ModelTrust out;
   const int ways = int{!options.key.empty()} + int{!options.authorities.empty()};
   if (ways > 1 || (ways == 0 && options.trust_root.empty())) {
-    return refuse(errc::usage_wrong, "--key",
-                  "Specify whom to trust with --key, --ca or --trust-root. You cannot combine "
-                  "--key and --ca.");
+    return refuse(errc::usage_wrong, "--signer",
+                  "Specify whom to trust with --signer, --ca or --trust-root. You cannot combine "
+                  "--signer and --ca.");
   }
   DAYMARK_TRY(out.root, evidence::read_trusted_root(options.trust_root, options.log_keys,
                                                     options.timestamp_authority));

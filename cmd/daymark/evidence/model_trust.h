@@ -24,13 +24,13 @@ struct ModelTrustOptions {
   std::vector<std::string> ignored;
 };
 
-/// Adds --key, --ca, --trust-root and the options that restrict them.
+/// Adds --signer, --ca, --trust-root and the options that restrict them.
 void add_model_trust(CLI::App& command, ModelTrustOptions& options);
 
 /// --ignore, which model_signing calls --ignore-paths.
 void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const char* words);
 
-/// Errors: errc::usage_wrong if no signer is specified, or both --key and --ca; those of reading
+/// Errors: errc::usage_wrong if no signer is specified, or both --signer and --ca; those of reading
 /// the files.
 [[nodiscard]] Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
                                                         const Session& session);

@@ -22,8 +22,9 @@ struct ApproveOptions {
 Outcome<Exit> approve(const ApproveOptions& options, const Session& session) {
   gate::ListContents contents = options.contents;
   if (contents.programs.empty() && options.bundles.empty() && contents.libraries.empty()) {
-    return refuse(errc::usage_wrong, "gate approve",
-                  "Specify at least one program, library (--library) or signed model (--bundle).");
+    return refuse(
+        errc::usage_wrong, "gate approve",
+        "Specify at least one program, library (--library) or signed model (--model-signature).");
   }
   if (!options.bundles.empty()) {
     DAYMARK_TRY(const evidence::ModelTrust trust, model_trust(options.trust, session));
@@ -45,29 +46,23 @@ Outcome<Exit> approve(const ApproveOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_gate_approve(CLI::App& family, Session& session) {
+void define_gate_approve(CLI::App& command, Session& session) {
   auto options = std::make_shared<ApproveOptions>();
-  CLI::App* command = family.add_subcommand("approve", "Create a list of approved programs");
-  command->add_option("program", options->contents.programs, "Executable files to approve");
-  command->add_option("--out", options->out, "File to write the list to")->required();
-  command->add_flag("--with-libraries", options->contents.with_linked_libraries,
-                    "Also approve the shared libraries that the programs link to");
-  command
-      ->add_option("--library", options->contents.libraries,
-                   "Approve this library, or all libraries in this directory (repeatable)")
-      ->allow_extra_args(false);
-  command
-      ->add_option("--bundle", options->bundles,
-                   "Approve the model that this signature bundle signs. The model's files are not "
-                   "needed (repeatable)")
-      ->allow_extra_args(false);
-  add_model_trust(*command, options->trust);
-  command->footer(
+  command.add_option("program", options->contents.programs, "Executable files to approve");
+  add_required(command, "--out", options->out, "File to write the list to");
+  command.add_flag("--with-libraries", options->contents.with_linked_libraries,
+                   "Also approve the shared libraries that the programs link to");
+  add_repeatable(command, "--library", options->contents.libraries,
+                 "Approve this library, or all libraries in this directory (repeatable)");
+  add_repeatable(command, "--model-signature", options->bundles,
+                 "Approve the model that this signature bundle signs. The model's files are not "
+                 "needed (repeatable)");
+  add_model_trust(command, options->trust);
+  command.footer(
       "Example: daymark gate approve ./train --out programs.cbor\n"
       "Example: daymark gate approve ./serve --with-libraries --library /opt/venv "
-      "--model-signature "
-      "model.sig --signer maker.pub --out programs.cbor");
-  session.on_run(*command, [options, &session] { return approve(*options, session); });
+      "--model-signature model.sig --signer maker.pub --out programs.cbor");
+  session.on_run(command, [options, &session] { return approve(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -71,38 +71,34 @@ Outcome<Exit> show_levels(const Session& session) {
 
 }  // namespace
 
-void add_gate_ask(CLI::App& family, Session& session) {
+void define_gate_ask(CLI::App& command, Session& session) {
   auto options = std::make_shared<AskOptions>();
   gate::JobRequest* const request = &options->request;
-  CLI::App* command =
-      family.add_subcommand("ask", "Check whether this machine's GPUs would permit a job");
+  add_with_default(command, "--job-size", request->chips,
+                   "Number of GPUs that the job uses across all hosts");
+  add_with_default(command, "--gpus", request->chips_here,
+                   "Number of the job's GPUs on this host. Use 0 for a job that will start later");
   command
-      ->add_option("--chips", request->chips, "Number of GPUs that the job uses across all hosts")
-      ->capture_default_str();
-  command
-      ->add_option("--here", request->chips_here,
-                   "Number of the job's GPUs on this host. Use 0 for a job that will start later")
-      ->capture_default_str();
-  command
-      ->add_option("--class", request->job_class, "Job class that the job declares, from 0 to 31")
+      .add_option("--class", request->job_class, "Job class that the job declares, from 0 to 31")
       ->check(CLI::Range(0, 31));
-  command->add_option("--job", request->job, "The scheduler's name for the job");
-  command->add_flag(
+  command.add_option("--job", request->job, "The scheduler's name for the job");
+  command.add_flag(
       "--may-share", request->may_share,
       "Also count GPUs that are running another job, because the caller knows which are free");
-  command->add_flag("--queued", request->is_queued,
-                    "Treat the job as queued, and don't add running jobs to its GPU count");
-  command->add_option("--gate", options->gate, "Add a note on this gate's limits to a refusal")
+  command.add_flag("--queued", request->is_queued,
+                   "Treat the job as queued, and don't add running jobs to its GPU count");
+  command.add_option("--gate", options->gate, "Add a note on this gate's limits to a refusal")
       ->check(CLI::IsMember(gate_names()));
-  command->footer(
+  command.footer(
       "Count GPUs as a scheduler does: each die or partition is one. They are converted to cards, "
       "which a licence counts.\n"
       "Example: daymark gate ask --job-size 16 --gpus 8");
-  session.on_run(*command, [options, &session] { return check_job_request(*options, session); });
-  CLI::App* levels =
-      family.add_subcommand("levels", "Show what each gate enforces and how it can be bypassed");
-  levels->footer("Example: daymark gate levels");
-  session.on_run(*levels, [&session] { return show_levels(session); });
+  session.on_run(command, [options, &session] { return check_job_request(*options, session); });
+}
+
+void define_gate_levels(CLI::App& command, Session& session) {
+  command.footer("Example: daymark gate levels");
+  session.on_run(command, [&session] { return show_levels(session); });
 }
 
 }  // namespace daymark::cli

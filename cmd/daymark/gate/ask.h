@@ -3,8 +3,4 @@
 
 #include "common/session.h"
 
-namespace daymark::cli {
-
-void add_gate_ask(CLI::App& family, Session& session);
-
-}  // namespace daymark::cli
+namespace daymark::cli {}  // namespace daymark::cli

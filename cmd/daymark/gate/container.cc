@@ -168,20 +168,19 @@ void add_hook_options(CLI::App& command, HookOptions& options) {
 
 }  // namespace
 
-void add_gate_container(CLI::App& family, Session& session) {
+void define_gate_hook(CLI::App& command, Session& session) {
   auto hook = std::make_shared<HookOptions>();
-  CLI::App* command = family.add_subcommand(
-      "hook", "Decide whether a container may start (run as a hook by the container runtime)");
-  add_hook_options(*command, *hook);
-  command->footer("Example: daymark gate hook --device 10:229 <state.json");
-  session.on_run(*command, [hook, &session] { return run_hook(*hook, session); });
+  add_hook_options(command, *hook);
+  command.footer("Example: daymark gate hook --device 10:229 <state.json");
+  session.on_run(command, [hook, &session] { return run_hook(*hook, session); });
+}
+
+void define_gate_cdi(CLI::App& command, Session& session) {
   auto options = std::make_shared<CdiOptions>();
-  CLI::App* cdi = family.add_subcommand(
-      "cdi", "Write a Container Device Interface (CDI) specification for this machine's GPUs");
-  add_hook_options(*cdi, options->hook);
-  cdi->add_option("--out", options->out, "File to write the specification to")->required();
-  cdi->footer("Example: daymark gate cdi --out /etc/cdi/daymark.json");
-  session.on_run(*cdi, [options, &session] { return write_cdi(*options, session); });
+  add_hook_options(command, options->hook);
+  add_required(command, "--out", options->out, "File to write the specification to");
+  command.footer("Example: daymark gate cdi --out /etc/cdi/daymark.json");
+  session.on_run(command, [options, &session] { return write_cdi(*options, session); });
 }
 
 }  // namespace daymark::cli

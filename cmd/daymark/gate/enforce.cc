@@ -235,44 +235,40 @@ Outcome<Exit> run_enforce(const EnforceOptions& options, const Session& session)
 
 }  // namespace
 
-void add_gate_enforce(CLI::App& family, Session& session) {
+void define_gate_enforce(CLI::App& command, Session& session) {
   auto options = std::make_shared<EnforceOptions>();
-  CLI::App* command = family.add_subcommand(
-      "enforce", "Run the kernel gate (eBPF), which lets only permitted jobs open GPUs");
-  command->add_option("--slice", options->slices,
-                      "The cgroups to guard, including their descendants (default: those of "
-                      "services, sessions, containers and Kubernetes pods)");
-  command->add_option("--devices", options->devices,
-                      "Devices to guard, such as 195:* or /dev/nvidia0 (default: all GPUs)");
-  command->add_option("--settings", options->settings,
-                      "JSON file that sets what happens to jobs without a permit (default: the "
-                      "installation's gate.json)");
-  command
-      ->add_option("--jobs", options->notes,
+  command.add_option("--slice", options->slices,
+                     "The cgroups to guard, including their descendants (default: those of "
+                     "services, sessions, containers and Kubernetes pods)");
+  command.add_option("--devices", options->devices,
+                     "Devices to guard, such as 195:* or /dev/nvidia0 (default: all GPUs)");
+  command.add_option("--settings", options->settings,
+                     "JSON file that sets what happens to jobs without a permit (default: the "
+                     "installation's gate.json)");
+  add_with_default(command, "--jobs", options->notes,
                    "Directory in which the scheduler's prolog records running jobs")
-      ->envname("DAYMARK_JOBS")
-      ->capture_default_str();
-  CLI::Option* pin_only = command->add_flag(
+      ->envname("DAYMARK_JOBS");
+  CLI::Option* pin_only = command.add_flag(
       "--pin-only", options->pin_only,
       "Only load and pin the eBPF program, so that systemd can attach it to slices");
-  CLI::Option* off = command->add_flag("--off", options->off, "Remove the gate from the kernel");
+  CLI::Option* off = command.add_flag("--off", options->off, "Remove the gate from the kernel");
   CLI::Option* show =
-      command->add_flag("--show", options->show,
-                        "Show the guarded devices and cgroups, and the jobs that have a permit");
+      command.add_flag("--show", options->show,
+                       "Show the guarded devices and cgroups, and the jobs that have a permit");
   off->excludes(pin_only);
   show->excludes(pin_only, off);
   command
-      ->add_flag("--dry-run", options->dry_run,
-                 "List what the closed gate would refuse or freeze, and change nothing")
+      .add_flag("--dry-run", options->dry_run,
+                "List what the closed gate would refuse or freeze, and change nothing")
       ->excludes(pin_only, off, show);
   command
-      ->add_flag("--observe", options->observe,
-                 "Keep the gate open whatever the licences say, and only log what it would refuse")
+      .add_flag("--observe", options->observe,
+                "Keep the gate open whatever the licences say, and only log what it would refuse")
       ->excludes(off, show);
-  command->footer(
+  command.footer(
       "With --dry-run, exits with status 1 if anything would be refused or frozen.\n"
       "Example: daymark gate enforce --dry-run");
-  session.on_run(*command, [options, &session] { return run_enforce(*options, session); });
+  session.on_run(command, [options, &session] { return run_enforce(*options, session); });
 }
 
 }  // namespace daymark::cli

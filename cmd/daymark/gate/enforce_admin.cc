@@ -69,16 +69,14 @@ Outcome<Exit> run_gate_admin(std::vector<std::string> command, const Session& se
 
 }  // namespace
 
-void add_gate_admin(CLI::App& family, Session& session) {
+void define_gate_admin(CLI::App& command, Session& session) {
   auto arguments = std::make_shared<std::vector<std::string>>();
-  CLI::App* command = family.add_subcommand(
-      "admin", "Run nvidia-smi, amd-smi or npu-smi as root while the kernel gate is closed");
-  command->add_option("tool", *arguments, "The tool and its arguments")->required();
-  command->positionals_at_end();
-  command->footer(
+  add_required(command, "tool", *arguments, "The tool and its arguments");
+  command.positionals_at_end();
+  command.footer(
       "The command is recorded in the gate's log. The output and the exit status are the tool's.\n"
       "Example: daymark gate admin -- nvidia-smi -L");
-  session.on_run(*command, [arguments, &session] { return run_gate_admin(*arguments, session); });
+  session.on_run(command, [arguments, &session] { return run_gate_admin(*arguments, session); });
 }
 
 }  // namespace daymark::cli

@@ -90,22 +90,20 @@ Outcome<Exit> run_gate_open(const OpeningOptions& options, const Session& sessio
 
 }  // namespace
 
-void add_gate_open(CLI::App& family, Session& session) {
+void define_gate_open(CLI::App& command, Session& session) {
   auto options = std::make_shared<OpeningOptions>();
-  CLI::App* command = family.add_subcommand(
-      "open", "In an emergency, let every process on this machine use the GPUs for a stated time");
   CLI::Option* span =
-      command->add_option("--for", options->span, "How long, such as 30m; at most 24h");
-  CLI::Option* reason = command->add_option(
+      command.add_option("--for", options->span, "How long, such as 30m; at most 24h");
+  CLI::Option* reason = command.add_option(
       "--reason", options->reason,
       "Why, for `daymark status`, the ledger and the authority; one line of at most 200 bytes");
-  command->add_flag("--end", options->end, "End the opening now")->excludes(span, reason);
-  command->add_option("--slice", options->slices,
-                      "Open the gate attached to these cgroups (default: any on this machine)");
-  command->footer(
+  command.add_flag("--end", options->end, "End the opening now")->excludes(span, reason);
+  command.add_option("--slice", options->slices,
+                     "Open the gate attached to these cgroups (default: any on this machine)");
+  command.footer(
       "Metering continues, and the opening is recorded. It replaces any current opening.\n"
       "Example: daymark gate open --for 30m --reason \"authority unreachable\"");
-  session.on_run(*command, [options, &session] { return run_gate_open(*options, session); });
+  session.on_run(command, [options, &session] { return run_gate_open(*options, session); });
 }
 
 }  // namespace daymark::cli

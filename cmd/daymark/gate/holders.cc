@@ -83,19 +83,17 @@ Outcome<Exit> show_holders(const HoldersOptions& options, const Session& session
 
 }  // namespace
 
-void add_gate_holders(CLI::App& family, Session& session) {
+void define_gate_holders(CLI::App& command, Session& session) {
   auto options = std::make_shared<HoldersOptions>();
-  CLI::App* command = family.add_subcommand(
-      "holders", "List the processes that have a GPU open, and their permits");
-  command->add_option("--devices", options->devices,
-                      "Devices to look for, such as 195:* or /dev/nvidia0 (default: all GPUs)");
-  command->add_option(
+  command.add_option("--devices", options->devices,
+                     "Devices to look for, such as 195:* or /dev/nvidia0 (default: all GPUs)");
+  command.add_option(
       "--slice", options->slices,
       "Query the gate attached to these cgroups (default: any cgroup on this machine)");
-  command->footer(
+  command.footer(
       "Exits with status 1 if the gate is closed and a process has a GPU open without a permit.\n"
       "Example: daymark gate holders");
-  session.on_run(*command, [options, &session] { return show_holders(*options, session); });
+  session.on_run(command, [options, &session] { return show_holders(*options, session); });
 }
 
 }  // namespace daymark::cli

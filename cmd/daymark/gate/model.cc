@@ -15,7 +15,8 @@ void add_gate_model(CLI::App& command, GateModelOptions& options) {
                          "Signed model (directory or file) to verify before the program starts. It "
                          "must be on the approved lists that the GPU requires");
   CLI::Option* const bundle =
-      command.add_option("--bundle", options.bundle, "The model's signature bundle")->needs(folder);
+      command.add_option("--model-signature", options.bundle, "The model's signature bundle")
+          ->needs(folder);
   folder->needs(bundle);
   add_model_trust(command, options.trust);
   const std::vector<CLI::Option*> all = command.get_options();

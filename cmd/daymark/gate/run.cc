@@ -257,13 +257,13 @@ class GatedRun {
   gate::GatedJob job_;
 };
 
-/// Each of --gpus and --world takes its default from the other.
+/// Each of --gpus and --job-size takes its default from the other.
 Outcome<void> choose_size(RunOptions& options, std::size_t usable) {
   std::uint32_t& world = options.gate.world_size;
   if (!options.has_world) world = std::max(options.gpus, 1U);
   if (options.gpus == 0) options.gpus = std::clamp(world, 1U, static_cast<std::uint32_t>(usable));
   if (options.gpus <= std::max(world, 1U)) return {};
-  return refuse(errc::usage_wrong, "--world",
+  return refuse(errc::usage_wrong, "--job-size",
                 "The size of the whole job cannot be less than --gpus.");
 }
 
@@ -318,54 +318,50 @@ void add_job_options(CLI::App& command, RunOptions& options) {
       "Account of the job in usage reports (default: that of the Slurm job, if any)");
   command
       .add_option("--gpus", options.gpus,
-                  "Number of GPUs to take on this host (default: --world, or all that the job can "
-                  "use here if they are fewer)")
+                  "Number of GPUs to take on this host (default: --job-size, or all that the job "
+                  "can use here if they are fewer)")
       ->check(CLI::Range(1U, 1024U));
   command
-      .add_option("--world", options.gate.world_size,
+      .add_option("--job-size", options.gate.world_size,
                   "Number of GPUs that the job uses together, on all hosts (default: --gpus, or 1)")
       ->each([&options](const std::string&) { options.has_world = true; });
 }
 
 }  // namespace
 
-void add_gate_run(CLI::App& family, Session& session) {
+void define_gate_run(CLI::App& command, Session& session) {
   auto options = std::make_shared<RunOptions>();
-  CLI::App* command =
-      family.add_subcommand("run", "Run a program on free GPUs for as long as they permit it");
-  add_governor_options(*command, options->governor);
+  add_governor_options(command, options->governor);
   command
-      ->add_option("--programs", options->programs,
-                   "List of approved programs. Repeat it for the licence's list, the policy's list "
-                   "and any lists that will replace them")
+      .add_option("--programs", options->programs,
+                  "List of approved programs. Repeat it for the licence's list, the policy's list "
+                  "and any lists that will replace them")
       ->expected(1)
       ->take_all();
-  add_job_options(*command, *options);
+  add_job_options(command, *options);
   command
-      ->add_option("--class", options->gate.job_class,
-                   "Job class that the job declares, from 0 to 31")
+      .add_option("--class", options->gate.job_class,
+                  "Job class that the job declares, from 0 to 31")
       ->check(CLI::Range(0, 31));
-  command->add_option("--drain", options->drain,
-                      "How long the program may keep running after its permit ends, before it is "
-                      "frozen. Processes that handle SIGUSR1 receive it first (default: 5m)");
-  command->add_option("--log", options->log_file, "Append events to this file as JSON lines");
-  command->add_flag("--pass-status", options->pass_status,
-                    "Exit silently with the program's own status, or with 1 if it was refused");
-  add_gate_mapped(*command, options->mapped);
-  command->add_option("--cache", options->cache,
-                      "Cache the digests of model files and mapped files in this directory, so "
-                      "that the next job reads only changed files");
-  add_gate_model(*command, options->model);
-  command
-      ->add_option("command", options->gate.command, "Program to run and its arguments, after --")
-      ->required();
-  command->positionals_at_end();
-  command->footer(
+  command.add_option("--drain", options->drain,
+                     "How long the program may keep running after its permit ends, before it is "
+                     "frozen. Processes that handle SIGUSR1 receive it first (default: 5m)");
+  command.add_option("--event-file", options->log_file, "Append events to this file as JSON lines");
+  command.add_flag("--pass-status", options->pass_status,
+                   "Exit silently with the program's own status, or with 1 if it was refused");
+  add_gate_mapped(command, options->mapped);
+  command.add_option("--cache", options->cache,
+                     "Cache the digests of model files and mapped files in this directory, so that "
+                     "the next job reads only changed files");
+  add_gate_model(command, options->model);
+  add_required(command, "command", options->gate.command,
+               "Program to run and its arguments, after --");
+  command.positionals_at_end();
+  command.footer(
       "Example: daymark gate run --job llama-7b --gpus 4 -- ./train\n"
       "Example: daymark gate run --model llama --model-signature llama/model.sig --signer "
-      "maker.pub --programs "
-      "programs.cbor -- server --model llama");
-  session.on_run(*command, [options, &session] { return run(*options, session); });
+      "maker.pub --programs programs.cbor -- server --model llama");
+  session.on_run(command, [options, &session] { return run(*options, session); });
 }
 
 }  // namespace daymark::cli

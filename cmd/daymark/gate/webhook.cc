@@ -80,7 +80,7 @@ Outcome<Exit> serve_webhook(const WebhookOptions& options, const Session& sessio
   if (!options.self_signed.empty()) return create_self_signed(options, session);
   if (options.tls.certificate_file.empty() || options.tls.key_file.empty()) {
     return refuse(errc::usage_wrong, "gate webhook",
-                  "The Kubernetes API server requires TLS. Specify --tls-certificate and "
+                  "The Kubernetes API server requires TLS. Specify --tls-cert and "
                   "--tls-key. You can create both files with --self-signed.");
   }
   DAYMARK_TRY(kubernetes::WebhookSettings settings, settings_in(options.settings));
@@ -149,54 +149,47 @@ void add_cluster_options(CLI::App& command, kubernetes::ApiAccess& api) {
       "--api-server", api.url,
       "URL of the Kubernetes API server, as https://HOST:PORT (default: the in-cluster address)");
   command.add_option("--token-file", api.token_file, "File that contains a service account token");
-  command.add_option("--ca-file", api.ca_file, "CA certificate of the API server");
-}
-
-void add_gate_kueue(CLI::App& family, Session& session) {
-  auto options = std::make_shared<KueueCommand>();
-  CLI::App* command =
-      family.add_subcommand("kueue", "Run a controller for a Kueue admission check");
-  command->add_option("--check", options->check, "Name of the AdmissionCheck")
-      ->capture_default_str();
-  command->add_flag("--observe", options->observe,
-                    "Mark every workload as ready, and only report what would be refused");
-  add_settings_option(*command, options->settings);
-  add_credential_option(*command, options->credential_file);
-  add_cluster_options(*command, options->api);
-  command->footer("Example: daymark gate kueue");
-  session.on_run(*command, [options, &session] { return run_kueue_check(*options, session); });
+  command.add_option("--api-ca", api.ca_file, "CA certificate of the API server");
 }
 
 }  // namespace
 
-void add_gate_webhook(CLI::App& family, Session& session) {
+void define_gate_kueue(CLI::App& command, Session& session) {
+  auto options = std::make_shared<KueueCommand>();
+  add_with_default(command, "--admission-check", options->check, "Name of the AdmissionCheck");
+  command.add_flag("--observe", options->observe,
+                   "Mark every workload as ready, and only report what would be refused");
+  add_settings_option(command, options->settings);
+  add_credential_option(command, options->credential_file);
+  add_cluster_options(command, options->api);
+  command.footer("Example: daymark gate kueue");
+  session.on_run(command, [options, &session] { return run_kueue_check(*options, session); });
+}
+
+void define_gate_webhook(CLI::App& command, Session& session) {
   auto options = std::make_shared<WebhookOptions>();
-  CLI::App* command = family.add_subcommand(
-      "webhook", "Run a Kubernetes admission webhook that checks GPU workloads");
-  command->add_option("--listen", options->listen, "Address to listen on, as HOST:PORT")
-      ->capture_default_str();
-  command->add_option("--tls-certificate", options->tls.certificate_file,
-                      "Certificate chain (PEM). A renewed certificate is loaded automatically");
-  command->add_option("--tls-key", options->tls.key_file,
-                      "Private key for the certificate (PEM, mode 0600)");
-  command->add_flag("--observe", options->observe,
-                    "Admit every workload, and only warn about what would be refused");
-  add_settings_option(*command, options->settings);
-  add_credential_option(*command, options->credential_file);
-  add_cluster_options(*command, options->api);
+  add_with_default(command, "--listen", options->listen, "Address to listen on, as HOST:PORT");
+  command.add_option("--tls-cert", options->tls.certificate_file,
+                     "Certificate chain (PEM). A renewed certificate is loaded automatically");
+  command.add_option("--tls-key", options->tls.key_file,
+                     "Private key for the certificate (PEM, mode 0600)");
+  command.add_flag("--observe", options->observe,
+                   "Admit every workload, and only warn about what would be refused");
+  add_settings_option(command, options->settings);
+  add_credential_option(command, options->credential_file);
+  add_cluster_options(command, options->api);
   command
-      ->add_option(
+      .add_option(
           "--self-signed", options->self_signed,
           "Create a self-signed tls.crt and tls.key in DIR for the DNS name NAME, then exit")
       ->type_size(2)
       ->expected(1)
       ->type_name("DIR NAME");
-  command->footer(
+  command.footer(
       "Examples:\n"
       "  daymark gate webhook --self-signed . daymark-gate.daymark.svc\n"
       "  daymark gate webhook --listen 0.0.0.0:8443 --tls-cert tls.crt --tls-key tls.key");
-  session.on_run(*command, [options, &session] { return serve_webhook(*options, session); });
-  add_gate_kueue(family, session);
+  session.on_run(command, [options, &session] { return serve_webhook(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -57,50 +57,37 @@ Outcome<Exit> evaluate_matrix(EvaluateOptions options, const Session& session) {
 
 }  // namespace
 
-void add_locate_evaluate(CLI::App& locate, Session& session) {
+void define_locate_evaluate(CLI::App& command, Session& session) {
   auto options = std::make_shared<EvaluateOptions>();
   options->borders = data_path("borders/countries.txt");
-  CLI::App* command = locate.add_subcommand(
-      "evaluate", "Evaluate how well a set of round-trip times locates each of its nodes");
-  command
-      ->add_option("--nodes", options->nodes,
-                   "CSV file of nodes, with the columns id,lat,lon,city,country")
-      ->required();
-  command
-      ->add_option("--rtt", options->rtt,
-                   "CSV file of round-trip times, with the columns src,dst,min_rtt_ms")
-      ->required();
-  command->add_option("--within", options->request.within_km, "Radii of the circles to test, in km")
-      ->delimiter(',')
-      ->capture_default_str();
-  command
-      ->add_option("--country", options->request.countries,
+  add_required(command, "--nodes", options->nodes,
+               "CSV file of nodes, with the columns id,lat,lon,city,country");
+  add_required(command, "--rtt", options->rtt,
+               "CSV file of round-trip times, with the columns src,dst,min_rtt_ms");
+  add_with_default(command, "--within", options->request.within_km,
+                   "Radii of the circles to test, in km")
+      ->delimiter(',');
+  add_with_default(command, "--country", options->request.countries,
                    "Countries to test as geofences (ISO 3166 codes)")
-      ->delimiter(',')
-      ->capture_default_str();
-  command
-      ->add_option("--speed", options->speed,
-                   "One-way signal speed: fiber, light, or a number in km per ms")
-      ->capture_default_str();
-  command
-      ->add_option("--faults", options->request.faults, "Number of landmarks that may be dishonest")
-      ->capture_default_str();
-  command
-      ->add_option("--landmarks", options->landmarks,
-                   "Landmarks to use: nearest:K, random:K:SEED or all")
-      ->capture_default_str();
-  command->add_option("--threads", options->request.threads, "Number of threads; 0 uses all cores")
-      ->capture_default_str();
-  command->add_flag("--verdicts-only", options->verdicts_only,
-                    "Compute only verdicts, without estimates or areas");
-  command->add_flag("--suspects", options->suspects,
-                    "Also list nodes whose declared location is contradicted by other nodes");
-  command->add_option("--borders", options->borders, "File of country borders");
-  command->footer(
+      ->delimiter(',');
+  add_with_default(command, "--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms");
+  add_with_default(command, "--faults", options->request.faults,
+                   "Number of landmarks that may be dishonest");
+  add_with_default(command, "--landmarks", options->landmarks,
+                   "Landmarks to use: nearest:K, random:K:SEED or all");
+  add_with_default(command, "--threads", options->request.threads,
+                   "Number of threads; 0 uses all cores");
+  command.add_flag("--verdicts-only", options->verdicts_only,
+                   "Compute only verdicts, without estimates or areas");
+  command.add_flag("--suspects", options->suspects,
+                   "Also list nodes whose declared location is contradicted by other nodes");
+  command.add_option("--borders", options->borders, "File of country borders");
+  command.footer(
       "Exits with status 1 if any verdict was false.\n"
       "Example: daymark locate evaluate --nodes data/rtt/cloud/nodes.csv --rtt "
       "data/rtt/cloud/rtt.csv --speed fiber --within 500,1000");
-  session.on_run(*command, [options, &session] { return evaluate_matrix(*options, session); });
+  session.on_run(command, [options, &session] { return evaluate_matrix(*options, session); });
 }
 
 }  // namespace daymark::cli

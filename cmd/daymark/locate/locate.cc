@@ -9,7 +9,7 @@ namespace {
 
 void add_gpu_sources(CLI::App& command, LocateOptions& options) {
   CLI::Option* chip =
-      command.add_option("--chip", options.chip,
+      command.add_option("--gpu", options.chip,
                          std::string("Locate one GPU of the fleet, by its ") + chip_help +
                              ". With --results and no fleet, give the whole chip ID");
   CLI::Option* all =
@@ -27,22 +27,19 @@ void add_gpu_sources(CLI::App& command, LocateOptions& options) {
               "--record", options.records,
               "Locate the GPUs of these stocktake records, offline; the newest evidence decides")
           ->excludes(chip, all, charter, bundle);
-  command
-      .add_option("--trust", options.trust,
-                  "For --bundle, the fingerprint of the charter that you trust. For --record, the "
-                  "public key file of a beacon, which can be repeated")
-      ->allow_extra_args(false);
+  add_repeatable(command, "--trust", options.trust,
+                 "For --bundle, the fingerprint of the charter that you trust. For --record, the "
+                 "public key file of a beacon, which can be repeated");
   command
       .add_option(
           "--simulation-root", options.simulation_root,
           "For simulations: verify records against this root certificate (PEM), not NVIDIA's")
       ->needs(records);
-  CLI::Option* results =
-      command
-          .add_option("--results", options.results,
-                      "Use these result files of RIPE Atlas or Globalping, or the directory that "
-                      "`daymark locate probe` wrote")
-          ->excludes(all, bundle, charter, records);
+  CLI::Option* results = command
+                             .add_option("--results", options.results,
+                                         "Use these result files of RIPE Atlas or Globalping, or "
+                                         "the directory that `daymark locate probe` wrote")
+                             ->excludes(all, bundle, charter, records);
   command
       .add_option("--certificate", options.certificate,
                   "The file from `daymark locate respond`. Without it, only ping results are used")
@@ -58,16 +55,14 @@ void add_table_source(CLI::App& command, LocateOptions& options) {
       command
           .add_option("--nodes", options.nodes,
                       "CSV file of nodes, with the columns id,lat,lon,city,country")
-          ->excludes("--chip", "--all", "--bundle", "--results", "--record");
+          ->excludes("--gpu", "--all", "--bundle", "--results", "--record");
   command
       .add_option("--rtt", options.rtt,
                   "CSV file of round-trip times, with the columns src,dst,min_rtt_ms")
       ->needs(nodes);
   command.add_option("--target", options.target, "ID of the node to locate")->needs(nodes);
-  command
-      .add_option("--landmarks", options.landmarks,
-                  "Landmarks to use: nearest:K, random:K:SEED or all")
-      ->capture_default_str()
+  add_with_default(command, "--landmarks", options.landmarks,
+                   "Landmarks to use: nearest:K, random:K:SEED or all")
       ->needs(nodes);
   command
       .add_flag("--guess", options.guess,
@@ -87,14 +82,12 @@ void add_question(CLI::App& command, LocateOptions& options) {
   add_country_options(command, options);
   near->excludes("--country");
   command.get_option("--max-age")->excludes("--nodes");
-  command
-      .add_option("--speed", options.speed,
-                  "One-way signal speed: fiber, light, or a number in km per ms")
-      ->capture_default_str();
+  add_with_default(command, "--speed", options.speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms");
   command.add_option(
       "--faults", options.faults,
-      "Number of beacon operators or other landmarks that may be dishonest "
-      "(default: the charter's for beacons, 1 network of public probes, 0 for tables)");
+      "Number of beacon operators or other landmarks that may be dishonest (default: the charter's "
+      "for beacons, 1 network of public probes, 0 for tables)");
   command.add_option("--svg", options.svg, "Write a map to this SVG file");
   command.get_option("--faults")->excludes("--record");
   command.add_option("--borders", options.borders, "File of country borders");
@@ -113,31 +106,25 @@ void check_required(const LocateOptions& options) {
       throw CLI::RequiredError("one of --near, --country, --not-country");
   } else if (options.results.empty()) {
     if (options.chip.empty() && !options.all && options.bundle.empty())
-      throw CLI::RequiredError("one of --chip, --all, --bundle, --record, --results, --nodes");
+      throw CLI::RequiredError("one of --gpu, --all, --bundle, --record, --results, --nodes");
   } else if (!options.chip.empty() && options.certificate.empty()) {
-    throw CLI::RequiresError("--chip with --results", "--certificate");
+    throw CLI::RequiresError("--gpu with --results", "--certificate");
   }
 }
 
 }  // namespace
 
-void add_locate(CLI::App& app, Session& session) {
+void define_locate(CLI::App& command, Session& session) {
   auto options = std::make_shared<LocateOptions>();
-  CLI::App* command = app.add_subcommand("locate", "Show where a GPU is, from round-trip times");
-  add_gpu_sources(*command, *options);
-  add_table_source(*command, *options);
-  add_question(*command, *options);
-  command->footer(
+  add_gpu_sources(command, *options);
+  add_table_source(command, *options);
+  add_question(command, *options);
+  command.footer(
       "Exits with status 1 if a location is unknown, too old or untrusted, or if the check does "
       "not hold.\n"
       "Example: daymark locate --gpu gpu0 --not-country CN --svg map.svg");
-  add_locate_respond(*command, session);
-  add_locate_probe(*command, session);
-  add_locate_evaluate(*command, session);
-  add_locate_mesh(*command, session);
-  add_locate_reach(*command, session);
-  command->callback([options, &session, command] {
-    if (!command->get_subcommands().empty()) return;
+  command.callback([options, &session, &command] {
+    if (!command.get_subcommands().empty()) return;
     check_required(*options);
     session.run(
         [&] { return (options->nodes.empty() ? locate_gpus : locate_node)(*options, session); });

@@ -70,27 +70,20 @@ Outcome<Exit> judge_meshes(const MeshOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_locate_mesh(CLI::App& locate, Session& session) {
+void define_locate_mesh(CLI::App& command, Session& session) {
   auto options = std::make_shared<MeshOptions>();
-  CLI::App* command = locate.add_subcommand(
-      "mesh", "Find beacons whose declared location is contradicted by other beacons");
-  command->add_option("files", options->files, "Measurement files published by the beacons")
-      ->required();
-  command
-      ->add_option("--charter", options->charter,
-                   "Charter file that lists the beacons, their keys and their locations")
-      ->required();
-  command
-      ->add_option("--speed", options->speed,
-                   "One-way signal speed: fiber, light, or a number in km per ms")
-      ->capture_default_str();
-  command->add_option("--nodes-out", options->nodes_out, "Also write the beacons to this CSV file");
-  command->add_option("--rtt-out", options->rtt_out,
-                      "Also write the round-trip times to this CSV file");
-  command->footer(
+  add_required(command, "files", options->files, "Measurement files published by the beacons");
+  add_required(command, "--charter", options->charter,
+               "Charter file that lists the beacons, their keys and their locations");
+  add_with_default(command, "--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms");
+  command.add_option("--nodes-out", options->nodes_out, "Also write the beacons to this CSV file");
+  command.add_option("--rtt-out", options->rtt_out,
+                     "Also write the round-trip times to this CSV file");
+  command.footer(
       "Exits with status 1 if a location is contradicted.\n"
       "Example: daymark locate mesh --charter fleet.charter b1.mesh b2.mesh b3.mesh");
-  session.on_run(*command, [options, &session] { return judge_meshes(*options, session); });
+  session.on_run(command, [options, &session] { return judge_meshes(*options, session); });
 }
 
 }  // namespace daymark::cli

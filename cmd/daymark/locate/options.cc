@@ -25,22 +25,16 @@ Outcome<std::optional<geo::Zone>> zone_of(const LocateOptions& options) {
 
 void add_country_options(CLI::App& command, LocateOptions& options) {
   options.borders = data_path("borders/countries.txt");
-  command
-      .add_option("--country", options.country,
-                  "Check that the location is in these countries: ISO 3166 codes, or the groups "
-                  "D:1, D:4 and D:5 of the US export rules, separated by commas")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-  command
-      .add_option(
-          "--not-country", options.not_country,
-          "Check that the location is outside all these countries or groups (CN is mainland China)")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-  command
-      .add_option("--max-age", options.max_age,
-                  "Maximum age of a measurement that can confirm a country or zone")
-      ->capture_default_str();
+  add_repeatable(command, "--country", options.country,
+                 "Check that the location is in these countries: ISO 3166 codes, or the groups "
+                 "D:1, D:4 and D:5 of the US export rules, separated by commas")
+      ->delimiter(',');
+  add_repeatable(
+      command, "--not-country", options.not_country,
+      "Check that the location is outside all these countries or groups (CN is mainland China)")
+      ->delimiter(',');
+  add_with_default(command, "--max-age", options.max_age,
+                   "Maximum age of a measurement that can confirm a country or zone");
 }
 
 Outcome<locate::LocationQuery> query_of(const LocateOptions& options) {

@@ -56,7 +56,7 @@ void add_country_options(CLI::App& command, LocateOptions& options);
 
 /// --nodes, --rtt and --target.
 [[nodiscard]] Outcome<Exit> locate_node(const LocateOptions& options, const Session& session);
-/// --chip, --all, --bundle, --record and --results.
+/// --gpu, --all, --bundle, --record and --results.
 [[nodiscard]] Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session);
 /// Verifies --record, and warns about each invalid answer.
 [[nodiscard]] Outcome<std::vector<locate::Location>> locate_records(

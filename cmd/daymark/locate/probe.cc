@@ -163,40 +163,34 @@ Outcome<Exit> run_probes(const ProbeOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_locate_probe(CLI::App& locate, Session& session) {
+void define_locate_probe(CLI::App& command, Session& session) {
   auto options = std::make_shared<ProbeOptions>();
-  CLI::App* command = locate.add_subcommand(
-      "probe", "Have the public probes of RIPE Atlas or Globalping time a host's responder");
-  command->add_option("--network", options->network, "atlas (uses DNS) or globalping (uses HTTP)")
-      ->transform(CLI::IsMember({"atlas", "globalping"}, CLI::ignore_case))
-      ->required();
-  CLI::Option* responder = command->add_option(
+  add_required(command, "--network", options->network, "atlas (uses DNS) or globalping (uses HTTP)")
+      ->transform(CLI::IsMember({"atlas", "globalping"}, CLI::ignore_case));
+  CLI::Option* responder = command.add_option(
       "--responder", options->responder,
       "Public IP address of `daymark locate respond`, with :PORT unless it is 53 or 80");
-  CLI::Option* around = command->add_option(
+  CLI::Option* around = command.add_option(
       "--around", options->around, "The claimed location, as LAT,LON or the name of a large city");
-  CLI::Option* count = command->add_option("--probes", options->probes, "Number of probes")
-                           ->check(CLI::Range(1, 200))
-                           ->capture_default_str();
-  command->add_option("--api-key-file", options->key_file,
-                      "File with your API key (mode 0600). With it, the request is submitted");
-  CLI::Option* submit = command->add_flag("--submit", options->submit,
-                                          "Submit without a key, which only Globalping allows");
+  CLI::Option* count = add_with_default(command, "--probes", options->probes, "Number of probes")
+                           ->check(CLI::Range(1, 200));
+  command.add_option("--api-key-file", options->key_file,
+                     "File with your API key (mode 0600). With it, the request is submitted");
+  CLI::Option* submit = command.add_flag("--submit", options->submit,
+                                         "Submit without a key, which only Globalping allows");
   command
-      ->add_option("--fetch", options->fetch,
-                   "Only fetch the results of these measurement IDs, separated by commas")
+      .add_option("--fetch", options->fetch,
+                  "Only fetch the results of these measurement IDs, separated by commas")
       ->delimiter(',')
       ->excludes(responder, around, count, submit);
-  command->add_option("--wait", options->wait, "How long to wait for results")
-      ->capture_default_str();
-  command->add_option("--api", options->api, "Base URL of the API (default: the public service)");
-  command->add_option("--out", options->out, "Directory for request.json and results.json")
-      ->required();
-  command->footer(
+  add_with_default(command, "--wait", options->wait, "How long to wait for results");
+  command.add_option("--api", options->api, "Base URL of the API (default: the public service)");
+  add_required(command, "--out", options->out, "Directory for request.json and results.json");
+  command.footer(
       "The auditor runs this command, not the host. Both networks publish their measurements.\n"
       "Example: daymark locate probe --network globalping --responder 203.0.113.7:8080 --around "
       "Singapore --submit --out probes");
-  command->callback([options, &session] {
+  command.callback([options, &session] {
     if (options->fetch.empty() && (options->responder.empty() || options->around.empty()))
       throw CLI::RequiredError("--responder with --around, or --fetch,");
     session.run([&] { return run_probes(*options, session); });

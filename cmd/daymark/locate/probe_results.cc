@@ -31,7 +31,7 @@ Outcome<void> keep_only_chip(const LocateOptions& options, locate::Observation& 
   std::erase_if(observation.gpus, [&](const locate::NamedGpu& gpu) { return gpu.chip != chip; });
   if (observation.gpus.empty()) {
     return refuse(
-        errc::usage_wrong, "--chip",
+        errc::usage_wrong, "--gpu",
         fmt::format(
             "The GPU {} did not certify the key in {}, so these results say nothing about it",
             to_hex(chip.view()), options.certificate));

@@ -18,7 +18,7 @@ struct ReachOptions {
 
 Outcome<Exit> show_reach(const ReachOptions& options, const Session& session) {
   locate::ReachRequest request;
-  DAYMARK_TRY(request.from, about(geo::LatLon::parse(options.from), "--from"));
+  DAYMARK_TRY(request.from, about(geo::LatLon::parse(options.from), "--location"));
   request.delays_ms = options.delays;
   if (!options.places.empty()) {
     DAYMARK_TRY(const std::string text, workbook::read_table(options.places));
@@ -33,22 +33,19 @@ Outcome<Exit> show_reach(const ReachOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_locate_reach(CLI::App& locate, Session& session) {
+void define_locate_reach(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReachOptions>();
   options->borders = data_path("borders/countries.txt");
-  CLI::App* command =
-      locate.add_subcommand("reach", "Show what a delay measured from one location can prove");
-  command->add_option("--from", options->from, "LAT,LON")->required();
-  command->add_option("--ms", options->delays, "Delays in ms, separated by commas")
-      ->delimiter(',')
-      ->required();
-  command->add_option("--locations,--places", options->places,
-                      "CSV file of locations to compare, with the columns id,lat,lon,city,country");
-  command->add_option("--borders", options->borders, "File of country borders");
-  command->footer(
+  add_required(command, "--location", options->from, "LAT,LON");
+  add_required(command, "--ms", options->delays, "Delays in ms, separated by commas")
+      ->delimiter(',');
+  command.add_option("--locations", options->places,
+                     "CSV file of locations to compare, with the columns id,lat,lon,city,country");
+  command.add_option("--borders", options->borders, "File of country borders");
+  command.footer(
       "Example: daymark locate reach --location 24.8104,113.5976 --ms 10,5,3 --locations "
       "data/rtt/places-shaoguan.csv");
-  session.on_run(*command, [options, &session] { return show_reach(*options, session); });
+  session.on_run(command, [options, &session] { return show_reach(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -134,32 +134,28 @@ Outcome<Exit> respond(const RespondOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_locate_respond(CLI::App& locate, Session& session) {
+void define_locate_respond(CLI::App& command, Session& session) {
   auto options = std::make_shared<RespondOptions>();
-  CLI::App* command = locate.add_subcommand(
-      "respond", "Answer the challenges of public probes on this host, for a limited time");
-  command->add_option(
+  command.add_option(
       "--dns", options->dns,
       "Answer RIPE Atlas on this IP address, as ADDRESS[:PORT] (UDP, default port 53)");
-  command->add_option("--http", options->http,
-                      "Answer Globalping on this IP address, as ADDRESS[:PORT] (default port 80)");
-  command->add_flag("--allow-public", options->allow_public,
-                    "Allow listening on addresses other than loopback");
-  command->add_option("--for", options->duration, "How long to answer, such as 30m (at most 24h)")
-      ->required();
-  CLI::Option* chips = command->add_option(
-      "--chip", options->chips, "A local GPU that certifies the responder's key (default: all)");
+  command.add_option("--http", options->http,
+                     "Answer Globalping on this IP address, as ADDRESS[:PORT] (default port 80)");
+  command.add_flag("--allow-public", options->allow_public,
+                   "Allow listening on addresses other than loopback");
+  add_required(command, "--for", options->duration,
+               "How long to answer, such as 30m (at most 24h)");
+  CLI::Option* chips = command.add_option(
+      "--gpu", options->chips, "A local GPU that certifies the responder's key (default: all)");
   command
-      ->add_option("--governor", options->governors,
-                   "Path of a governor's socket, instead of --chip")
+      .add_option("--governor", options->governors, "Path of a governor's socket, instead of --gpu")
       ->excludes(chips);
-  command->add_option("--out", options->out, "Certificate file to create for the auditor")
-      ->required();
-  command->footer(
+  add_required(command, "--out", options->out, "Certificate file to create for the auditor");
+  command.footer(
       "Each run has a new key, which stays in memory. The certificate is not secret.\n"
       "Example: daymark locate respond --http 203.0.113.7:8080 --allow-public --for 30m --out "
       "responder.json");
-  command->callback([options, &session] {
+  command.callback([options, &session] {
     if (options->dns.empty() && options->http.empty())
       throw CLI::RequiredError("one of --dns, --http");
     session.run([&] { return respond(*options, session); });

@@ -54,21 +54,15 @@ Outcome<Exit> run_advance(const AdvanceOptions& options, const Session& session)
 
 }  // namespace
 
-void add_clock(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("clock", "Control the simulated clock of a trial");
-  family->require_subcommand(1);
+void define_simulate_clock_advance(CLI::App& command, Session& session) {
   auto options = std::make_shared<AdvanceOptions>();
-  CLI::App* command = family->add_subcommand(
-      "advance", "Move the clock of --clock-file, and wait until the services have caught up");
-  command->add_option("duration", options->span, "How far to move, such as 73h; 0s only waits")
-      ->required();
-  command->add_option("--step", options->step,
-                      "Move at most this far at a time, so that licences are renewed on the way "
-                      "(default: all at once)");
-  command->add_option("--timeout", options->timeout, "Real time to wait for each step")
-      ->capture_default_str();
-  command->footer("Example: daymark simulate clock advance 30d --step 1d --clock-file clock");
-  session.on_run(*command, [options, &session] { return run_advance(*options, session); });
+  add_required(command, "duration", options->span, "How far to move, such as 73h; 0s only waits");
+  command.add_option("--step", options->step,
+                     "Move at most this far at a time, so that licences are renewed on the way "
+                     "(default: all at once)");
+  add_with_default(command, "--timeout", options->timeout, "Real time to wait for each step");
+  command.footer("Example: daymark simulate clock advance 30d --step 1d --clock-file clock");
+  session.on_run(command, [options, &session] { return run_advance(*options, session); });
 }
 
 }  // namespace daymark::cli

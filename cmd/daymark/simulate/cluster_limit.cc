@@ -49,35 +49,30 @@ void add_joined_options(CLI::App& command, ClusterLimitOptions& options) {
 
 }  // namespace
 
-void add_cluster_limit(CLI::App& family, Session& session) {
+void define_simulate_cluster_limit(CLI::App& command, Session& session) {
   auto options = std::make_shared<ClusterLimitOptions>();
-  CLI::App* command = family.add_subcommand(
-      "cluster-limit", "Estimate how a cluster size limit affects a training run");
   options->machine.catalog = data_path("catalog");
-  command->add_option("--chip", options->query.chip_name, "Chip model, such as H100, H20 or 910C")
-      ->required();
-  command
-      ->add_option("--licensed", options->query.licensed, "Number of GPUs allowed in one cluster")
-      ->required();
-  add_model_options(*command, options->machine);
-  command
-      ->add_option("--training-tokens", options->query.training_tokens,
-                   "Total tokens in the training run, such as 15T")
-      ->transform(large_number())
-      ->required();
-  command->add_option(
+  add_required(command, "--gpu-model", options->query.chip_name,
+               "Chip model, such as H100, H20 or 910C");
+  add_required(command, "--licensed", options->query.licensed,
+               "Number of GPUs allowed in one cluster");
+  add_model_options(command, options->machine);
+  add_required(command, "--training-tokens", options->query.training_tokens,
+               "Total tokens in the training run, such as 15T")
+      ->transform(large_number());
+  command.add_option(
       "--mfu", options->query.mfu,
       "Fraction of peak performance that the whole run reaches (default: from published runs)");
-  command->add_option("--format", options->format, "Number format: bf16, fp8 or int8");
-  command->add_option("--days", options->query.days,
-                      "Deadline in days; also prints the smallest cluster that meets it");
-  command->add_option("--catalog", options->machine.catalog, "Directory of the hardware catalogue");
-  add_joined_options(*command, *options);
-  add_svg_option(*command, options->svg);
-  command->footer(
+  command.add_option("--format", options->format, "Number format: bf16, fp8 or int8");
+  command.add_option("--deadline-days", options->query.days,
+                     "Deadline in days; also prints the smallest cluster that meets it");
+  command.add_option("--catalog", options->machine.catalog, "Directory of the hardware catalogue");
+  add_joined_options(command, *options);
+  add_svg_option(command, options->svg);
+  command.footer(
       "Example: daymark simulate cluster-limit --gpu-model h100-sxm --licensed 8192 --model 405b "
       "--training-tokens 15.6T --licences 2 --link-gbit-per-s 100");
-  session.on_run(*command, [options, &session] { return answer_cluster_limit(*options, session); });
+  session.on_run(command, [options, &session] { return answer_cluster_limit(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -174,38 +174,30 @@ Outcome<Exit> run_twin_collective(const CollectiveOptions& options, const Sessio
 
 }  // namespace
 
-void add_twin_collective(CLI::App& family, Session& session) {
+void define_simulate_collective(CLI::App& command, Session& session) {
   auto options = std::make_shared<CollectiveOptions>();
   options->catalog = data_path("catalog");
-  CLI::App* command = family.add_subcommand(
-      "collective", "Estimate the time of a collective operation, such as all-reduce");
+  add_required(command, "--system", options->system,
+               "System or chip model, such as cm384, nvl72 or H100");
   command
-      ->add_option("--system", options->system,
-                   "System or chip model, such as cm384, nvl72 or H100")
-      ->required();
-  command
-      ->add_option("--ranks", options->ranks,
-                   "Number of GPUs that take part (default: all GPUs of one system)")
+      .add_option("--ranks", options->ranks,
+                  "Number of GPUs that take part (default: all GPUs of one system)")
       ->check(CLI::Range(2U, fabric::max_chips));
-  command
-      ->add_option(
-          "--op", options->operation,
-          "Operation: all-reduce, all-gather, reduce-scatter, all-to-all, dispatch or combine")
-      ->capture_default_str();
-  command->add_option("--bytes", options->bytes, "Data size as in nccl-tests, such as 1GiB or 1e9");
-  command
-      ->add_option(
-          "--algorithm", options->algorithm,
-          "Algorithm: ring, tree, in-switch, direct, hierarchical or automatic (the fastest)")
-      ->capture_default_str();
-  command->add_flag("--all-sizes", options->all_sizes,
-                    "Use sizes from 1 KiB to 16 GiB instead of --bytes");
-  command->add_option("--catalog", options->catalog, "Directory of the hardware catalogue");
-  add_svg_option(*command, options->svg);
-  command->footer(
+  add_with_default(
+      command, "--op", options->operation,
+      "Operation: all-reduce, all-gather, reduce-scatter, all-to-all, dispatch or combine");
+  command.add_option("--bytes", options->bytes, "Data size as in nccl-tests, such as 1GiB or 1e9");
+  add_with_default(
+      command, "--algorithm", options->algorithm,
+      "Algorithm: ring, tree, in-switch, direct, hierarchical or automatic (the fastest)");
+  command.add_flag("--all-sizes", options->all_sizes,
+                   "Use sizes from 1 KiB to 16 GiB instead of --bytes");
+  command.add_option("--catalog", options->catalog, "Directory of the hardware catalogue");
+  add_svg_option(command, options->svg);
+  command.footer(
       "Example: daymark simulate collective --system cm384 --ranks 384 --op all-reduce --bytes "
       "1GiB");
-  session.on_run(*command, [options, &session] { return run_twin_collective(*options, session); });
+  session.on_run(command, [options, &session] { return run_twin_collective(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -59,24 +59,18 @@ Outcome<Exit> conformance(const ConformanceOptions& options, const Session& sess
 
 }  // namespace
 
-void add_conformance(CLI::App& app, Session& session) {
+void define_simulate_conformance(CLI::App& command, Session& session) {
   auto options = std::make_shared<ConformanceOptions>();
-  CLI::App* command = app.add_subcommand(
-      "conformance", "Run third-party test vectors, and exit with status 1 if any fails");
-  command
-      ->add_option("topic", options->topic,
-                   "What to test: merkle, tlog, cbor, ed25519, ecdsa, cose, eat, corim, ear, oms, "
-                   "nvidia, switch, rim, ocsp, spdm or tpm")
-      ->required()
+  add_required(command, "topic", options->topic,
+               "What to test: merkle, tlog, cbor, ed25519, ecdsa, cose, eat, corim, ear, oms, "
+               "nvidia, switch, rim, ocsp, spdm or tpm")
       ->check(CLI::IsMember({"merkle", "tlog", "cbor", "ed25519", "ecdsa", "cose", "eat", "corim",
                              "ear", "oms", "nvidia", "switch", "rim", "ocsp", "spdm", "tpm"}));
-  command
-      ->add_option("path", options->paths,
-                   "Test vector files in their upstream format; for tlog, nvidia, switch, rim, "
-                   "ocsp, spdm and tpm, directories of such files")
-      ->required();
-  command->footer("Example: daymark simulate conformance ed25519 ed25519_test.json");
-  session.on_run(*command, [options, &session] { return conformance(*options, session); });
+  add_required(command, "path", options->paths,
+               "Test vector files in their upstream format; for tlog, nvidia, switch, rim, ocsp, "
+               "spdm and tpm, directories of such files");
+  command.footer("Example: daymark simulate conformance ed25519 ed25519_test.json");
+  session.on_run(command, [options, &session] { return conformance(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -44,7 +44,7 @@ Outcome<twin::TwinPlan> fleet_plan(TwinFleetOptions& options, const Session& ses
   out.seed = options.drawing.seed;
   const double chips = options.fleet.chips;
   const bool is_fleet = chips >= 1 && chips <= 1e9;
-  if (!is_fleet) return refuse(errc::usage_wrong, "--chips", "--chips must be at least 1.");
+  if (!is_fleet) return refuse(errc::usage_wrong, "--gpus", "--gpus must be at least 1.");
   out.chips = static_cast<std::uint64_t>(chips);
   DAYMARK_TRY(out.timing, timing_of(options.timing));
   out.span = days(options.days);
@@ -109,32 +109,29 @@ Outcome<Exit> run_fleet(TwinFleetOptions options, const Session& session) {
 
 }  // namespace
 
-void add_twin_fleet(CLI::App& family, Session& session) {
+void define_simulate_fleet(CLI::App& command, Session& session) {
   auto options = std::make_shared<TwinFleetOptions>();
   options->fleet.chips = 1000;
-  CLI::App* command = family.add_subcommand(
-      "fleet", "Simulate a fleet over several days, using real governors and authorities");
-  add_fleet_options(*command, options->fleet);
-  command->add_option("--days", options->days, "Number of days to simulate")
-      ->check(CLI::Range(1, 366))
-      ->capture_default_str();
-  add_timing_options(*command, options->timing);
-  command->add_option("--issuing-stops", options->issuing_stops,
-                      "Time into the simulation after which no more licences are issued");
+  add_fleet_options(command, options->fleet);
+  add_with_default(command, "--days", options->days, "Number of days to simulate")
+      ->check(CLI::Range(1, 366));
+  add_timing_options(command, options->timing);
+  command.add_option("--issuing-stops", options->issuing_stops,
+                     "Time into the simulation after which no more licences are issued");
   command
-      ->add_option("--plan", options->plan_file,
-                   "JSON file with the simulation plan, in place of the options above")
+      .add_option("--plan", options->plan_file,
+                  "JSON file with the simulation plan, in place of the options above")
       ->type_name("FILE");
-  command->add_option("--only", options->only,
-                      "Replay only the site that contains the GPU with this number");
-  command->add_flag("--real-signatures", options->real_signatures,
-                    "Use real signatures: slower, with the same result (for a few hundred GPUs)");
-  add_drawing_options(*command, options->drawing);
-  command->footer(
+  command.add_option("--only", options->only,
+                     "Replay only the site that contains the GPU with this number");
+  command.add_flag("--real-signatures", options->real_signatures,
+                   "Use real signatures: slower, with the same result (for a few hundred GPUs)");
+  add_drawing_options(command, options->drawing);
+  command.footer(
       "The rates of failure, theft and cheating are assumptions, listed in "
       "docs/design/simulation.md. The exit status is 1 if a guarantee was violated.\n"
       "Example: daymark simulate fleet --gpus 10000 --seed 7 --svg load.svg");
-  session.on_run(*command, [options, &session] { return run_fleet(*options, session); });
+  session.on_run(command, [options, &session] { return run_fleet(*options, session); });
 }
 
 }  // namespace daymark::cli

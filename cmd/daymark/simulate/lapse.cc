@@ -89,36 +89,24 @@ Outcome<Exit> timing(const TimingOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_fleet_timing(CLI::App& family, Session& session) {
+void define_simulate_timing(CLI::App& command, Session& session) {
   auto options = std::make_shared<TimingOptions>();
-  CLI::App* command = family.add_subcommand(
-      "timing",
-      "Calculate when GPUs stop if their licences are not renewed, deliberately or in an outage");
-  command
-      ->add_option("--renewal", options->renewal,
-                   "Renewal interval (R): how often a GPU requests a licence")
-      ->capture_default_str();
-  command->add_option("--validity", options->validity, "Validity (V): how long a licence lasts")
-      ->capture_default_str();
-  command
-      ->add_option("--grace", options->grace,
-                   "Grace period (G): powered-on time allowed after a licence expires")
-      ->capture_default_str();
-  command
-      ->add_option("--availability", options->availability,
-                   "Fraction of the time in which licences can be issued (0 to 1)")
-      ->capture_default_str();
-  command->add_option("--outage", options->outage, "Mean duration of an outage")
-      ->capture_default_str();
-  command->add_option("--risk", options->risk, "Acceptable probability of a lapse per year")
-      ->capture_default_str();
-  command->add_option("--svg", options->svg_file,
-                      "Write a chart of the share of GPUs still running to this SVG file");
-  command->footer(
+  add_with_default(command, "--renewal", options->renewal,
+                   "Renewal interval (R): how often a GPU requests a licence");
+  add_with_default(command, "--validity", options->validity,
+                   "Validity (V): how long a licence lasts");
+  add_with_default(command, "--grace", options->grace,
+                   "Grace period (G): powered-on time allowed after a licence expires");
+  add_with_default(command, "--availability", options->availability,
+                   "Fraction of the time in which licences can be issued (0 to 1)");
+  add_with_default(command, "--outage", options->outage, "Mean duration of an outage");
+  add_with_default(command, "--risk", options->risk, "Acceptable probability of a lapse per year");
+  command.add_option("--svg", options->svg_file,
+                     "Write a chart of the share of GPUs still running to this SVG file");
+  command.footer(
       "Example: daymark simulate timing --renewal 6h --validity 24h --grace 48h --availability "
-      "0.9999 "
-      "--outage 1h");
-  session.on_run(*command, [options, &session] { return timing(*options, session); });
+      "0.9999 --outage 1h");
+  session.on_run(command, [options, &session] { return timing(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -65,7 +65,7 @@ void add_limits(CLI::App& command, catalog::LicenceLimits& limits) {
   };
 
   const std::array<Limit, 6> all{
-      {{"--max-chips", &limits.chips, "Maximum number of GPUs"},
+      {{"--max-gpus", &limits.chips, "Maximum number of GPUs"},
        {"--max-hours", &limits.hours, "Maximum number of hours"},
        {"--max-operations", &limits.operations, "Maximum total operations, such as 1e24"},
        {"--max-tpp", &limits.tpp, "Maximum total TPP (dense TOPS x bits) of all GPUs"},
@@ -81,30 +81,24 @@ void add_limits(CLI::App& command, catalog::LicenceLimits& limits) {
 
 }  // namespace
 
-void add_twin_licence(CLI::App& family, Session& session) {
+void define_simulate_licence(CLI::App& command, Session& session) {
   auto options = std::make_shared<LicenceOptions>();
   options->folder = data_path("catalog");
-  CLI::App* command = family.add_subcommand(
-      "licence",
-      "Check a request against a licence and the export rules; exit with 1 if it does not comply");
-  command->add_option("--chip", options->chip, "Chip model, such as H20 or 910C")->required();
-  command->add_option("--chips", options->request.chips, "Number of GPUs requested")
-      ->required()
+  add_required(command, "--gpu-model", options->chip, "Chip model, such as H20 or 910C");
+  add_required(command, "--gpus", options->request.chips, "Number of GPUs requested")
       ->check(CLI::PositiveNumber);
-  command->add_option("--hours", options->request.hours, "Hours that each GPU runs")
+  command.add_option("--hours", options->request.hours, "Hours that each GPU runs")
       ->check(CLI::NonNegativeNumber);
-  add_limits(*command, options->limits);
-  command->add_option("--on", options->on, "Date whose export rules apply (default: today)")
+  add_limits(command, options->limits);
+  command.add_option("--as-of", options->on, "Date whose export rules apply (default: today)")
       ->type_name("YYYY-MM-DD");
-  add_rules_option(*command, options->rules);
-  command->add_option("--catalog", options->folder, "Directory of the hardware catalogue");
-  add_svg_option(*command, options->svg);
-  command->footer(
-      std::string(
-          "Example: daymark simulate licence --gpu-model H20 --gpus 384 --hours 720 --max-gpus "
-          "512 --max-tpp 1e6 --as-of 2024-06-01\n") +
-      rules_notice);
-  session.on_run(*command, [options, &session] { return judge_licence(*options, session); });
+  add_rules_option(command, options->rules);
+  command.add_option("--catalog", options->folder, "Directory of the hardware catalogue");
+  add_svg_option(command, options->svg);
+  command.footer(std::string("Example: daymark simulate licence --gpu-model H20 --gpus 384 --hours "
+                             "720 --max-gpus 512 --max-tpp 1e6 --as-of 2024-06-01\n") +
+                 rules_notice);
+  session.on_run(command, [options, &session] { return judge_licence(*options, session); });
 }
 
 }  // namespace daymark::cli

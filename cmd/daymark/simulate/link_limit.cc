@@ -34,21 +34,19 @@ Outcome<Exit> answer_link_limit(const LinkLimitOptions& options, const Session& 
 
 }  // namespace
 
-void add_link_limit(CLI::App& family, Session& session) {
+void define_simulate_link_limit(CLI::App& command, Session& session) {
   auto options = std::make_shared<LinkLimitOptions>();
-  CLI::App* command = family.add_subcommand(
-      "link-limit", "Estimate how a bandwidth limit between GPUs affects a training job");
-  add_machine_options(*command, options->job.machine);
-  add_training_options(*command, options->job);
-  command->add_option("--scale-up-gb-per-s", options->limit.scale_up_gb_per_s,
-                      "Limit on what a GPU can send within its server or supernode, in GB/s");
-  command->add_option("--scale-out-gb-per-s", options->limit.scale_out_gb_per_s,
-                      "Limit on what a GPU can send to other servers or supernodes, in GB/s");
-  add_svg_option(*command, options->svg);
-  command->footer(
+  add_machine_options(command, options->job.machine);
+  add_training_options(command, options->job);
+  command.add_option("--scale-up-gb-per-s", options->limit.scale_up_gb_per_s,
+                     "Limit on what a GPU can send within its server or supernode, in GB/s");
+  command.add_option("--scale-out-gb-per-s", options->limit.scale_out_gb_per_s,
+                     "Limit on what a GPU can send to other servers or supernodes, in GB/s");
+  add_svg_option(command, options->svg);
+  command.footer(
       "Example: daymark simulate link-limit --system hgx-h100 --gpus 512 --model 70b --tp 8 "
       "--scale-up-gb-per-s 200");
-  session.on_run(*command, [options, &session] { return answer_link_limit(*options, session); });
+  session.on_run(command, [options, &session] { return answer_link_limit(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -73,33 +73,24 @@ Outcome<Exit> run_bench(BenchCommand command, const Session& session) {
 
 }  // namespace
 
-void add_log_bench(CLI::App& family, Session& session) {
+void define_simulate_log_load(CLI::App& command, Session& session) {
   auto options = std::make_shared<BenchCommand>();
-  CLI::App* command = family.add_subcommand(
-      "bench", "Measure the log's append throughput and its latency from entry to proof");
-  command
-      ->add_option("--dir", options->appends.folder,
-                   "Empty directory on the disk that you want to measure")
-      ->required();
-  command->add_option("--key", options->key, "Log key file created only for this benchmark")
-      ->required();
-  command->add_option("--for", options->seconds, "Duration of each of the two measurements")
-      ->capture_default_str();
-  command->add_option("--batch", options->appends.batch, "Number of entries per append")
-      ->check(CLI::Range(1, 65536))
-      ->capture_default_str();
-  command->add_option("--entry-bytes", options->appends.entry_bytes, "Size of each entry, in bytes")
-      ->check(CLI::Range(8, 65535))
-      ->capture_default_str();
-  command
-      ->add_option("--rate", options->latency.entries_per_second,
+  add_required(command, "--data-dir", options->appends.folder,
+               "Empty directory on the disk that you want to measure");
+  add_required(command, "--key", options->key, "Log key file created only for this benchmark");
+  add_with_default(command, "--for", options->seconds, "Duration of each of the two measurements");
+  add_with_default(command, "--batch", options->appends.batch, "Number of entries per append")
+      ->check(CLI::Range(1, 65536));
+  add_with_default(command, "--entry-bytes", options->appends.entry_bytes,
+                   "Size of each entry, in bytes")
+      ->check(CLI::Range(8, 65535));
+  add_with_default(command, "--entry-rate", options->latency.entries_per_second,
                    "Entries per second during the latency measurement")
-      ->check(CLI::Range(1.0, 1e6))
-      ->capture_default_str();
-  command->add_option("--witness", options->witnesses, "URL of a witness of this log");
-  command->footer(
+      ->check(CLI::Range(1.0, 1e6));
+  command.add_option("--witness-url", options->witnesses, "URL of a witness of this log");
+  command.footer(
       "Example: daymark simulate log-load --data-dir scratch --key bench.key --for 5s --json");
-  session.on_run(*command, [options, &session] { return run_bench(*options, session); });
+  session.on_run(command, [options, &session] { return run_bench(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -27,40 +27,8 @@ struct DiversionArguments {
 Outcome<Exit> run_twin_diversion(const DiversionArguments& options, const Session& session) {
   impact::DiversionOptions inputs = options.inputs;
   DAYMARK_TRY(inputs.renewal, duration_argument("--renewal", options.renewal));
-  DAYMARK_TRY(inputs.within, duration_argument("--within", options.within));
+  DAYMARK_TRY(inputs.within, duration_argument("--detect-within", options.within));
   return print_fleet_estimate(impact::diversion_answer, inputs, options.common, session);
-}
-
-void add_diversion(CLI::App& family, Session& session) {
-  auto options = std::make_shared<DiversionArguments>();
-  impact::DiversionOptions& inputs = options->inputs;
-  CLI::App* command =
-      family.add_subcommand("diversion", "Estimate the probability of detecting diverted GPUs");
-  add_fleet_options(*command, options->common.fleet);
-  command->add_option("--diverted", inputs.diverted, "Number of GPUs that have been diverted")
-      ->capture_default_str();
-  command
-      ->add_option("--confidence", inputs.confidence,
-                   "Required probability of finding at least one")
-      ->capture_default_str();
-  command->add_option("--sample", inputs.sample,
-                      "Number of GPUs inspected (default: enough for --confidence)");
-  CLI::Option* const detection = command->add_option(
-      "--detection", inputs.detection, "Probability that a challenge detects a diverted GPU");
-  command
-      ->add_option("--challenged", inputs.challenged,
-                   "Fraction of check-ins that include a challenge")
-      ->capture_default_str()
-      ->needs(detection);
-  command->add_option("--renewal", options->renewal, "Time between check-ins")
-      ->capture_default_str();
-  command->add_option("--within", options->within, "Time within which it should be detected")
-      ->capture_default_str();
-  add_drawing_options(*command, options->common.drawing);
-  command->footer(
-      "Examples: daymark simulate diversion --gpus 384 --diverted 1\n"
-      "          daymark simulate diversion --detection 0.6 --challenged 0.1 --renewal 24h");
-  session.on_run(*command, [options, &session] { return run_twin_diversion(*options, session); });
 }
 
 struct AlarmArguments {
@@ -91,31 +59,6 @@ Outcome<Exit> run_twin_alarms(const AlarmArguments& options, const Session& sess
     return out;
   };
   return print_fleet_estimate(estimate, inputs, options.common, session);
-}
-
-void add_alarms(CLI::App& family, Session& session) {
-  auto options = std::make_shared<AlarmArguments>();
-  impact::AlertOptions& inputs = options->inputs;
-  CLI::App* command =
-      family.add_subcommand("alarms", "Estimate how many alerts about unresponsive GPUs are false");
-  add_fleet_options(*command, options->common.fleet);
-  command->add_option("--renewal", options->renewal, "Time between two check-ins of a GPU")
-      ->capture_default_str();
-  command->add_option("--loss", inputs.loss, "Fraction of check-ins that fail")
-      ->capture_default_str();
-  command
-      ->add_option("--misses", inputs.misses, "Consecutive missed check-ins that trigger an alert")
-      ->capture_default_str();
-  command
-      ->add_option("--yearly-failures", options->yearly_percent,
-                   "Percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
-      ->check(CLI::Range(0.001, whole_percent));
-  command->add_option("--diversions", inputs.yearly_diversions, "Number of GPUs diverted per year")
-      ->capture_default_str();
-  add_drawing_options(*command, options->common.drawing);
-  command->footer(
-      "Example: daymark simulate alarms --renewal 1h --loss 0.01 --misses 3 --diversions 10");
-  session.on_run(*command, [options, &session] { return run_twin_alarms(*options, session); });
 }
 
 struct UsedArguments {
@@ -149,44 +92,78 @@ Outcome<Exit> run_twin_used(UsedArguments options, const Session& session) {
   return exit_of(used->fits);
 }
 
-void add_used(CLI::App& family, Session& session) {
+}  // namespace
+
+void define_simulate_diversion(CLI::App& command, Session& session) {
+  auto options = std::make_shared<DiversionArguments>();
+  impact::DiversionOptions& inputs = options->inputs;
+  add_fleet_options(command, options->common.fleet);
+  add_with_default(command, "--diverted", inputs.diverted,
+                   "Number of GPUs that have been diverted");
+  add_with_default(command, "--probability", inputs.confidence,
+                   "Required probability of finding at least one");
+  command.add_option("--sample", inputs.sample,
+                     "Number of GPUs inspected (default: enough for --probability)");
+  CLI::Option* const detection = command.add_option(
+      "--detection", inputs.detection, "Probability that a challenge detects a diverted GPU");
+  add_with_default(command, "--challenged", inputs.challenged,
+                   "Fraction of check-ins that include a challenge")
+      ->needs(detection);
+  add_with_default(command, "--renewal", options->renewal, "Time between check-ins");
+  add_with_default(command, "--detect-within", options->within,
+                   "Time within which it should be detected");
+  add_drawing_options(command, options->common.drawing);
+  command.footer(
+      "Examples: daymark simulate diversion --gpus 384 --diverted 1\n"
+      "          daymark simulate diversion --detection 0.6 --challenged 0.1 --renewal 24h");
+  session.on_run(command, [options, &session] { return run_twin_diversion(*options, session); });
+}
+
+void define_simulate_alarms(CLI::App& command, Session& session) {
+  auto options = std::make_shared<AlarmArguments>();
+  impact::AlertOptions& inputs = options->inputs;
+  add_fleet_options(command, options->common.fleet);
+  add_with_default(command, "--renewal", options->renewal, "Time between two check-ins of a GPU");
+  add_with_default(command, "--loss", inputs.loss, "Fraction of check-ins that fail");
+  add_with_default(command, "--misses", inputs.misses,
+                   "Consecutive missed check-ins that trigger an alert");
+  command
+      .add_option("--yearly-failures", options->yearly_percent,
+                  "Percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
+      ->check(CLI::Range(0.001, whole_percent));
+  add_with_default(command, "--diversions", inputs.yearly_diversions,
+                   "Number of GPUs diverted per year");
+  add_drawing_options(command, options->common.drawing);
+  command.footer(
+      "Example: daymark simulate alarms --renewal 1h --loss 0.01 --misses 3 --diversions 10");
+  session.on_run(command, [options, &session] { return run_twin_alarms(*options, session); });
+}
+
+void define_simulate_used(CLI::App& command, Session& session) {
   auto options = std::make_shared<UsedArguments>();
   impact::ComputeBoundOptions& inputs = options->inputs;
-  CLI::App* command = family.add_subcommand(
-      "used", "Estimate the most that GPUs could have computed, and compare it with a declaration");
-  add_fleet_options(*command, options->fleet);
-  command->add_option("--chip", options->chip, "Chip model from the catalogue")
-      ->capture_default_str();
-  command->add_option("--precision", options->precision, "Number format of the computation")
-      ->check(CLI::IsMember({"bf16", "fp8", "int8"}))
-      ->capture_default_str();
+  add_fleet_options(command, options->fleet);
+  add_with_default(command, "--gpu-model", options->chip, "Chip model from the catalogue");
+  add_with_default(command, "--precision", options->precision, "Number format of the computation")
+      ->check(CLI::IsMember({"bf16", "fp8", "int8"}));
   CLI::Option* const time =
-      command->add_option("--time", options->time, "How long the GPUs ran")->capture_default_str();
-  command->add_option("--busy", inputs.busy, "Fraction of that time in which a program ran")
-      ->capture_default_str();
-  command->add_option("--intensity", inputs.intensity,
-                      "Average operations per byte of memory traffic");
-  command->add_option("--energy", inputs.energy_kwh, "Total energy used by the GPUs, in kWh");
-  command->add_option("--declared", inputs.declared, "Declared number of operations, such as 3e21");
+      add_with_default(command, "--time", options->time, "How long the GPUs ran");
+  add_with_default(command, "--busy", inputs.busy, "Fraction of that time in which a program ran");
+  command.add_option("--intensity", inputs.intensity,
+                     "Average operations per byte of memory traffic");
+  command.add_option("--energy", inputs.energy_kwh, "Total energy used by the GPUs, in kWh");
+  command.add_option("--declared", inputs.declared, "Declared number of operations, such as 3e21");
   command
-      ->add_option("--telemetry", options->telemetry,
-                   "Read the GPU count, time and energy from this telemetry recording")
+      .add_option("--telemetry", options->telemetry,
+                  "Read the GPU count, time and energy from this telemetry recording")
       ->type_name("FILE")
       ->excludes(time);
-  add_drawing_options(*command, options->drawing);
-  command->footer(
+  add_drawing_options(command, options->drawing);
+  command.footer(
       "The exit status is 1 if the declaration is more than was possible, or less than telemetry "
       "counted.\n"
       "Example: daymark simulate used --gpu-model h20-sxm --gpus 384 --time 30d --declared 1e23");
-  session.on_run(*command, [options, &session] { return run_twin_used(*options, session); });
-}
-
-}  // namespace
-
-void add_twin_losses(CLI::App& family, Session& session) {
-  add_diversion(family, session);
-  add_alarms(family, session);
-  add_used(family, session);
+  session.on_run(command, [options, &session] { return run_twin_used(*options, session); });
 }
 
 }  // namespace daymark::cli

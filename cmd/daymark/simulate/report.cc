@@ -6,16 +6,13 @@
 
 namespace daymark::cli {
 
-void add_report(CLI::App& app, Session& session) {
+void define_simulate_report(CLI::App& command, Session& session) {
   auto story = std::make_shared<std::string>();
   auto out = std::make_shared<std::string>();
-  CLI::App* command =
-      app.add_subcommand("report", "Render a story file as a self-contained HTML report");
-  command->add_option("story", *story, "Story file in JSON (see docs/spec/reports.md)")->required();
-  command->add_option("--out", *out, "HTML file to write")->required();
-  command->footer(
-      "Example: daymark simulate report out/demo/story.json --out out/demo/report.html");
-  session.on_run(*command, [story, out, &session]() -> Outcome<Exit> {
+  add_required(command, "story", *story, "Story file in JSON (see docs/spec/reports.md)");
+  add_required(command, "--out", *out, "HTML file to write");
+  command.footer("Example: daymark simulate report out/demo/story.json --out out/demo/report.html");
+  session.on_run(command, [story, out, &session]() -> Outcome<Exit> {
     DAYMARK_TRY(const std::string text, read_text(*story));
     DAYMARK_TRY(const report::Story parsed, report::parse_story(text, *story));
     DAYMARK_CHECK(write_text(*out, report::render_html(parsed, session.language())));

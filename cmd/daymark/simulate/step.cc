@@ -46,47 +46,6 @@ Outcome<Exit> print_serving(const ModelServerOptions& options, const Session& se
   return Exit::success;
 }
 
-void add_step(CLI::App& family, Session& session) {
-  auto options = std::make_shared<TrainingOptions>();
-  CLI::App* command = family.add_subcommand(
-      "step", "Estimate the time of a training step and how much of it is spent waiting");
-  add_machine_options(*command, options->machine);
-  add_training_options(*command, *options);
-  command->footer(
-      "Example: daymark simulate step --system hgx-h100 --gpus 512 --model 70b --tokens 16M --tp "
-      "8");
-  session.on_run(*command, [options, &session] { return print_step(*options, session); });
-}
-
-void add_model_server(CLI::App& family, Session& session) {
-  auto options = std::make_shared<ModelServerOptions>();
-  CLI::App* command = family.add_subcommand(
-      "serve", "Estimate how many tokens per second an inference server generates");
-  throughput::ServeWork& work = options->work;
-  add_machine_options(*command, options->machine);
-  command->add_option("--tp", options->layout.tensor,
-                      "Tensor-parallel size (default: the fastest size that fits in memory)");
-  command->add_option("--ep", options->layout.expert, "Expert-parallel size (default: all GPUs)");
-  command->add_option("--requests", work.requests, "Concurrent requests per GPU");
-  command->add_option("--context", work.context, "Tokens per request in the KV cache")
-      ->capture_default_str();
-  command->add_option("--prompt", work.prompt, "Tokens per prompt");
-  command->add_option("--prompt-tokens", work.prompt_tokens,
-                      "Prompt tokens that one GPU processes at a time");
-  command->add_option("--format", options->format, "Format of the weights: bf16, fp8 or int8")
-      ->capture_default_str();
-  command->add_option("--drafted", work.drafted, "Speculative tokens drafted per pass");
-  command->add_option("--accepted", work.accepted, "Fraction of drafted tokens that are accepted");
-  command->add_option("--overlap", work.overlap,
-                      "Fraction of overlap between communication and computation, from 0 to 1");
-  command->add_option("--memory-share", work.memory_share, "Fraction of memory bandwidth reached");
-  command->add_option("--compute-share", work.compute_share, "Fraction of peak compute reached");
-  command->footer(
-      "Example: daymark simulate serve --system cm384 --gpus 160 --model deepseek-v3 --format int8 "
-      "--requests 96");
-  session.on_run(*command, [options, &session] { return print_serving(*options, session); });
-}
-
 }  // namespace
 
 CLI::Validator large_number() {
@@ -108,10 +67,9 @@ void add_model_options(CLI::App& command, MachineOptions& options) {
 
 void add_machine_options(CLI::App& command, MachineOptions& options) {
   options.catalog = data_path("catalog");
-  command
-      .add_option("--system", options.system, "System or chip model, such as cm384, nvl72 or H100")
-      ->required();
-  command.add_option("--chips", options.chips, "Number of GPUs")->required();
+  add_required(command, "--system", options.system,
+               "System or chip model, such as cm384, nvl72 or H100");
+  add_required(command, "--gpus", options.chips, "Number of GPUs");
   add_model_options(command, options);
   command.add_option("--layers", options.layers, "Number of layers of a custom model");
   command.add_option("--hidden", options.hidden, "Hidden size of a custom model");
@@ -177,9 +135,40 @@ Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& opt
   return catalog::load_training_runs(has_runs ? options.catalog : data_path("catalog"));
 }
 
-void add_twin_step(CLI::App& family, Session& session) {
-  add_step(family, session);
-  add_model_server(family, session);
+void define_simulate_step(CLI::App& command, Session& session) {
+  auto options = std::make_shared<TrainingOptions>();
+  add_machine_options(command, options->machine);
+  add_training_options(command, *options);
+  command.footer(
+      "Example: daymark simulate step --system hgx-h100 --gpus 512 --model 70b --tokens 16M --tp "
+      "8");
+  session.on_run(command, [options, &session] { return print_step(*options, session); });
+}
+
+void define_simulate_serve(CLI::App& command, Session& session) {
+  auto options = std::make_shared<ModelServerOptions>();
+  throughput::ServeWork& work = options->work;
+  add_machine_options(command, options->machine);
+  command.add_option("--tp", options->layout.tensor,
+                     "Tensor-parallel size (default: the fastest size that fits in memory)");
+  command.add_option("--ep", options->layout.expert, "Expert-parallel size (default: all GPUs)");
+  command.add_option("--requests", work.requests, "Concurrent requests per GPU");
+  add_with_default(command, "--context", work.context, "Tokens per request in the KV cache");
+  command.add_option("--prompt", work.prompt, "Tokens per prompt");
+  command.add_option("--prompt-tokens", work.prompt_tokens,
+                     "Prompt tokens that one GPU processes at a time");
+  add_with_default(command, "--format", options->format,
+                   "Format of the weights: bf16, fp8 or int8");
+  command.add_option("--drafted", work.drafted, "Speculative tokens drafted per pass");
+  command.add_option("--accepted", work.accepted, "Fraction of drafted tokens that are accepted");
+  command.add_option("--overlap", work.overlap,
+                     "Fraction of overlap between communication and computation, from 0 to 1");
+  command.add_option("--memory-share", work.memory_share, "Fraction of memory bandwidth reached");
+  command.add_option("--compute-share", work.compute_share, "Fraction of peak compute reached");
+  command.footer(
+      "Example: daymark simulate serve --system cm384 --gpus 160 --model deepseek-v3 --format int8 "
+      "--requests 96");
+  session.on_run(command, [options, &session] { return print_serving(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -12,8 +12,6 @@
 
 namespace daymark::cli {
 
-void add_twin_step(CLI::App& family, Session& session);
-
 /// The options that select the system and the model.
 struct MachineOptions {
   std::string catalog;

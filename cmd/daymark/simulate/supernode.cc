@@ -122,16 +122,13 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   return print_result(result, options.out, session);
 }
 
-void add_verify_supernode(CLI::App& verification, Session& session) {
+void define_verify_supernode(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>();
-  CLI::App* command = verification.add_subcommand(
-      "supernode", "Verify a supernode proof, including every GPU and every allocation");
-  command->add_option("file", *file, "Proof file written by `daymark simulate supernode`")
-      ->required();
-  command->add_option("--trust", *trust, "Fingerprint of the charter that you trust");
-  command->footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
-  session.on_run(*command,
+  add_required(command, "file", *file, "Proof file written by `daymark simulate supernode`");
+  command.add_option("--trust", *trust, "Fingerprint of the charter that you trust");
+  command.footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
+  session.on_run(command,
                  [file, trust, &session] { return verify_machine(*file, *trust, session); });
 }
 

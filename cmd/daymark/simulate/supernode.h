@@ -18,7 +18,4 @@ struct SupernodeOptions {
 /// supernode::run_scenario and write_result.
 [[nodiscard]] Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& session);
 
-/// verify supernode FILE
-void add_verify_supernode(CLI::App& verification, Session& session);
-
 }  // namespace daymark::cli

@@ -25,31 +25,6 @@ Outcome<Exit> run_twin_load(const LoadArguments& options, const Session& session
   return print_fleet_estimate(impact::load_answer, inputs, options.common, session);
 }
 
-void add_load(CLI::App& family, Session& session) {
-  auto options = std::make_shared<LoadArguments>();
-  impact::LoadOptions& inputs = options->inputs;
-  CLI::App* command = family.add_subcommand(
-      "load", "Estimate the load that a fleet puts on the authority, the log and the beacons");
-  add_fleet_options(*command, options->common.fleet);
-  command->add_option("--renewal", options->renewal, "Time between licence renewals of a GPU")
-      ->capture_default_str();
-  command->add_option("--issue-every", options->issue_every, "Time between licence batches")
-      ->capture_default_str();
-  command->add_option("--signers", inputs.signers, "Signatures required per batch")
-      ->capture_default_str();
-  command
-      ->add_option("--capacity", inputs.capacity_per_s,
-                   "Renewals per second that the authority can serve")
-      ->capture_default_str();
-  command->add_option("--landmarks", inputs.landmarks, "Beacons that a GPU contacts per renewal")
-      ->capture_default_str();
-  command->add_option("--probes", inputs.probes, "Packets sent to each beacon")
-      ->capture_default_str();
-  add_drawing_options(*command, options->common.drawing);
-  command->footer("Example: daymark simulate load --gpus 1500000 --renewal 24h");
-  session.on_run(*command, [options, &session] { return run_twin_load(*options, session); });
-}
-
 struct RecoveryArguments {
   impact::RecoveryOptions inputs;
   FleetArguments common;
@@ -64,24 +39,6 @@ Outcome<Exit> run_twin_recovery(const RecoveryArguments& options, const Session&
   return print_fleet_estimate(impact::recovery_answer, inputs, options.common, session);
 }
 
-void add_recovery(CLI::App& family, Session& session) {
-  auto options = std::make_shared<RecoveryArguments>();
-  CLI::App* command = family.add_subcommand(
-      "recovery", "Estimate how long the authority needs to recover from an outage");
-  add_fleet_options(*command, options->common.fleet);
-  command->add_option("--outage", options->outage, "Length of the outage")->capture_default_str();
-  command
-      ->add_option("--capacity", options->inputs.capacity_per_s,
-                   "Renewals per second that the authority can serve")
-      ->capture_default_str();
-  add_timing_options(*command, options->timing);
-  add_drawing_options(*command, options->common.drawing);
-  command->footer(
-      "Example: daymark simulate recovery --gpus 1500000 --renewal 24h --outage 12h --capacity "
-      "100");
-  session.on_run(*command, [options, &session] { return run_twin_recovery(*options, session); });
-}
-
 struct StopArguments {
   impact::StopOptions inputs;
   FleetArguments common;
@@ -92,22 +49,6 @@ Outcome<Exit> run_twin_stop(const StopArguments& options, const Session& session
   impact::StopOptions inputs = options.inputs;
   DAYMARK_TRY(inputs.timing, timing_of(options.timing));
   return print_fleet_estimate(impact::stop_answer, inputs, options.common, session);
-}
-
-void add_stop(CLI::App& family, Session& session) {
-  auto options = std::make_shared<StopArguments>();
-  CLI::App* command = family.add_subcommand(
-      "stop", "Estimate when a fleet stops after licences are no longer issued");
-  add_fleet_options(*command, options->common.fleet);
-  add_timing_options(*command, options->timing);
-  command
-      ->add_option("--powered", options->inputs.powered,
-                   "Fraction of the time that GPUs are powered on")
-      ->capture_default_str();
-  add_drawing_options(*command, options->common.drawing);
-  command->footer(
-      "Example: daymark simulate stop --renewal 6h --validity 24h --grace 48h --svg stop.svg");
-  session.on_run(*command, [options, &session] { return run_twin_stop(*options, session); });
 }
 
 struct GraceArguments {
@@ -135,51 +76,78 @@ void add_signer_options(CLI::App& command, GraceArguments& options) {
       "--signers", options.quorum.signers,
       "Derive the outages from this many signers, each unavailable independently");
   signers->each([&options](const std::string&) { options.by_signers = true; });
-  command.add_option("--needed", options.quorum.needed, "Signatures required per batch")
-      ->capture_default_str()
+  add_with_default(command, "--needed", options.quorum.needed, "Signatures required per batch")
       ->needs(signers);
-  command
-      .add_option("--signer-availability", options.quorum.availability,
-                  "Fraction of the time that each signer is available")
-      ->capture_default_str()
+  add_with_default(command, "--signer-availability", options.quorum.availability,
+                   "Fraction of the time that each signer is available")
       ->needs(signers);
-  command.add_option("--away", options.away, "Average length of a signer's absence")
-      ->capture_default_str()
+  add_with_default(command, "--away", options.away, "Average length of a signer's absence")
       ->needs(signers);
-}
-
-void add_grace(CLI::App& family, Session& session) {
-  auto options = std::make_shared<GraceArguments>();
-  impact::GraceOptions& inputs = options->inputs;
-  CLI::App* command = family.add_subcommand(
-      "grace", "Estimate the grace period that keeps compliant GPUs running through outages");
-  add_timing_options(*command, options->timing);
-  command
-      ->add_option("--availability", inputs.outages.availability,
-                   "Fraction of the time that licences can be issued")
-      ->capture_default_str();
-  command->add_option("--outage", options->outage, "Mean length of an outage")
-      ->capture_default_str();
-  command
-      ->add_option("--risk", inputs.risk, "Acceptable probability per year that a licence lapses")
-      ->capture_default_str();
-  command->add_option("--loss", inputs.loss, "Fraction of a GPU's renewal attempts that fail")
-      ->capture_default_str();
-  add_signer_options(*command, *options);
-  add_drawing_options(*command, options->drawing);
-  command->footer(
-      "Examples: daymark simulate grace --availability 0.99 --outage 8h\n"
-      "          daymark simulate grace --signers 5 --needed 3 --signer-availability 0.99");
-  session.on_run(*command, [options, &session] { return run_twin_grace(*options, session); });
 }
 
 }  // namespace
 
-void add_twin_timing(CLI::App& family, Session& session) {
-  add_load(family, session);
-  add_recovery(family, session);
-  add_stop(family, session);
-  add_grace(family, session);
+void define_simulate_load(CLI::App& command, Session& session) {
+  auto options = std::make_shared<LoadArguments>();
+  impact::LoadOptions& inputs = options->inputs;
+  add_fleet_options(command, options->common.fleet);
+  add_with_default(command, "--renewal", options->renewal,
+                   "Time between licence renewals of a GPU");
+  add_with_default(command, "--issue-every", options->issue_every, "Time between licence batches");
+  add_with_default(command, "--signers", inputs.signers, "Signatures required per batch");
+  add_with_default(command, "--capacity", inputs.capacity_per_s,
+                   "Renewals per second that the authority can serve");
+  add_with_default(command, "--beacons-per-renewal", inputs.landmarks,
+                   "Beacons that a GPU contacts per renewal");
+  add_with_default(command, "--packets", inputs.probes, "Packets sent to each beacon");
+  add_drawing_options(command, options->common.drawing);
+  command.footer("Example: daymark simulate load --gpus 1500000 --renewal 24h");
+  session.on_run(command, [options, &session] { return run_twin_load(*options, session); });
+}
+
+void define_simulate_recovery(CLI::App& command, Session& session) {
+  auto options = std::make_shared<RecoveryArguments>();
+  add_fleet_options(command, options->common.fleet);
+  add_with_default(command, "--outage", options->outage, "Length of the outage");
+  add_with_default(command, "--capacity", options->inputs.capacity_per_s,
+                   "Renewals per second that the authority can serve");
+  add_timing_options(command, options->timing);
+  add_drawing_options(command, options->common.drawing);
+  command.footer(
+      "Example: daymark simulate recovery --gpus 1500000 --renewal 24h --outage 12h --capacity "
+      "100");
+  session.on_run(command, [options, &session] { return run_twin_recovery(*options, session); });
+}
+
+void define_simulate_stop(CLI::App& command, Session& session) {
+  auto options = std::make_shared<StopArguments>();
+  add_fleet_options(command, options->common.fleet);
+  add_timing_options(command, options->timing);
+  add_with_default(command, "--powered", options->inputs.powered,
+                   "Fraction of the time that GPUs are powered on");
+  add_drawing_options(command, options->common.drawing);
+  command.footer(
+      "Example: daymark simulate stop --renewal 6h --validity 24h --grace 48h --svg stop.svg");
+  session.on_run(command, [options, &session] { return run_twin_stop(*options, session); });
+}
+
+void define_simulate_grace(CLI::App& command, Session& session) {
+  auto options = std::make_shared<GraceArguments>();
+  impact::GraceOptions& inputs = options->inputs;
+  add_timing_options(command, options->timing);
+  add_with_default(command, "--availability", inputs.outages.availability,
+                   "Fraction of the time that licences can be issued");
+  add_with_default(command, "--outage", options->outage, "Mean length of an outage");
+  add_with_default(command, "--risk", inputs.risk,
+                   "Acceptable probability per year that a licence lapses");
+  add_with_default(command, "--loss", inputs.loss,
+                   "Fraction of a GPU's renewal attempts that fail");
+  add_signer_options(command, *options);
+  add_drawing_options(command, options->drawing);
+  command.footer(
+      "Examples: daymark simulate grace --availability 0.99 --outage 8h\n"
+      "          daymark simulate grace --signers 5 --needed 3 --signer-availability 0.99");
+  session.on_run(command, [options, &session] { return run_twin_grace(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -8,10 +8,10 @@ namespace daymark::cli {
 
 void add_fleet_options(CLI::App& command, FleetSize& fleet) {
   CLI::Option* const chips =
-      command.add_option("--chips", fleet.chips, "Number of GPUs in the fleet")
-          ->capture_default_str();
+      add_with_default(command, "--gpus", fleet.chips, "Number of GPUs in the fleet");
   CLI::Option* const file =
-      command.add_option("--fleet", fleet.file, "Count the GPUs in this inventory file instead")
+      command
+          .add_option("--inventory", fleet.file, "Count the GPUs in this inventory file instead")
           ->type_name("FILE")
           ->excludes(chips);
   add_inventory_options(command, fleet.inventory, file);
@@ -31,17 +31,15 @@ Outcome<void> count_chips(FleetSize& fleet, const Session& session) {
 
 void note_fleet_file(const FleetSize& fleet, impact::Estimate& answer) {
   if (fleet.file.empty()) return;
-  answer.given.push_back({"--fleet", fleet.file});
+  answer.given.push_back({"--inventory", fleet.file});
   answer.notes.push_back(fleet.file + ": " + fleet.words + ".");
 }
 
 void add_timing_options(CLI::App& command, TimingTexts& texts) {
-  command.add_option("--renewal", texts.renewal, "Time between licence renewals of a GPU (R)")
-      ->capture_default_str();
-  command.add_option("--validity", texts.validity, "How long a licence is valid (V)")
-      ->capture_default_str();
-  command.add_option("--grace", texts.grace, "Grace period, in powered-on time (G)")
-      ->capture_default_str();
+  add_with_default(command, "--renewal", texts.renewal,
+                   "Time between licence renewals of a GPU (R)");
+  add_with_default(command, "--validity", texts.validity, "How long a licence is valid (V)");
+  add_with_default(command, "--grace", texts.grace, "Grace period, in powered-on time (G)");
 }
 
 Outcome<order::RenewalTiming> timing_of(const TimingTexts& texts) {
@@ -53,8 +51,7 @@ Outcome<order::RenewalTiming> timing_of(const TimingTexts& texts) {
 }
 
 void add_drawing_options(CLI::App& command, DrawingOptions& options) {
-  command.add_option("--seed", options.seed, "Random seed for the simulation")
-      ->capture_default_str();
+  add_with_default(command, "--seed", options.seed, "Random seed for the simulation");
   add_svg_option(command, options.svg);
 }
 

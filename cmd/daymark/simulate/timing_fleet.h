@@ -21,7 +21,8 @@ struct FleetSize {
   InventoryReport report = {};  ///< Set by count_chips().
 };
 
-/// Adds --chips, --fleet and the options for reading that file; `fleet` must outlive the command.
+/// Adds --gpus, --inventory and the options for reading that file; `fleet` must outlive the
+/// command.
 void add_fleet_options(CLI::App& command, FleetSize& fleet);
 
 /// Reads the file, if there is one. Errors: those of impact::read_fleet.

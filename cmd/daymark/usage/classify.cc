@@ -65,41 +65,30 @@ Outcome<Exit> learn(const LearnOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_usage_classify(CLI::App& family, Session& session) {
+void define_usage_classify(CLI::App& command, Session& session) {
   auto options = std::make_shared<ClassifyOptions>();
   options->model = data_path("workload/model.json");
-  CLI::App* command = family.add_subcommand("classify",
-                                            "Estimate whether telemetry shows training, inference, "
-                                            "other computing or none (not a proof)");
+  add_required(command, "file", options->file,
+               "Telemetry file, in any format that `daymark usage telemetry` reads");
   command
-      ->add_option("file", options->file,
-                   "Telemetry file, in any format that `daymark usage telemetry` reads")
-      ->required();
-  command
-      ->add_option(
-          "--model", options->model,
-          "Model file from `daymark usage learn` (default: the model shipped with Daymark)")
+      .add_option("--classifier", options->model,
+                  "Model file from `daymark usage learn` (default: the model shipped with Daymark)")
       ->default_str("");
-  options->telemetry.add_to(*command);
-  command->footer("Example: daymark usage classify data/telemetry/h100_nanogpt_baseline.csv");
-  session.on_run(*command, [options, &session] { return classify(*options, session); });
+  options->telemetry.add_to(command);
+  command.footer("Example: daymark usage classify data/telemetry/h100_nanogpt_baseline.csv");
+  session.on_run(command, [options, &session] { return classify(*options, session); });
 }
 
-void add_usage_learn(CLI::App& family, Session& session) {
+void define_usage_learn(CLI::App& command, Session& session) {
   auto options = std::make_shared<LearnOptions>();
-  CLI::App* command = family.add_subcommand(
-      "learn", "Train a model for `daymark usage classify` on runs whose class you know");
-  command
-      ->add_option("runs", options->runs, "Table of runs, in the format of data/workload/runs.csv")
-      ->required();
-  command
-      ->add_option("--telemetry", options->telemetry,
-                   "Directory that contains the telemetry files named in the table")
-      ->capture_default_str();
-  command->add_option("--out", options->out, "Model file to write");
-  command->footer(
+  add_required(command, "runs", options->runs,
+               "Table of runs, in the format of data/workload/runs.csv");
+  add_with_default(command, "--telemetry-dir", options->telemetry,
+                   "Directory that contains the telemetry files named in the table");
+  command.add_option("--out", options->out, "Model file to write");
+  command.footer(
       "Example: daymark usage learn runs.csv --telemetry-dir recordings --out model.json");
-  session.on_run(*command, [options, &session] { return learn(*options, session); });
+  session.on_run(command, [options, &session] { return learn(*options, session); });
 }
 
 }  // namespace daymark::cli

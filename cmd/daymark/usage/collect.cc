@@ -114,25 +114,23 @@ Outcome<Exit> collect_usage(const CollectOptions& options, const Session& sessio
 
 }  // namespace
 
-void add_usage_collect(CLI::App& family, Session& session) {
+void define_usage_collect(CLI::App& command, Session& session) {
   auto options = std::make_shared<CollectOptions>();
-  CLI::App* command = family.add_subcommand(
-      "collect", "Have all hosts send their usage to the authority, for statements");
-  command->add_option(
+  command.add_option(
       "--key", options->key,
       std::string("The owner's ") + signer_help + " (default: the local installation's)");
-  CLI::Option* recipient = command->add_option(
-      "--recipient", options->recipient,
-      "Encrypt the names of jobs, users and accounts to this public key from `daymark charter "
-      "keygen` "
-      "(default: client/usage.key in the local installation, which is generated if necessary)");
-  command->add_flag("--off", options->off, "Stop sending usage. What has been collected stays")
+  CLI::Option* recipient =
+      command.add_option("--recipient", options->recipient,
+                         "Encrypt the names of jobs, users and accounts to this public key from "
+                         "`daymark charter keygen` (default: client/usage.key in the local "
+                         "installation, which is generated if necessary)");
+  command.add_flag("--off", options->off, "Stop sending usage. What has been collected stays")
       ->excludes(recipient);
-  add_authority_options(*command, options->authority);
-  command->footer(
+  add_authority_options(command, options->authority);
+  command.footer(
       "Hosts also send what they recorded before.\nExample: daymark usage collect --key owner.key "
       "--recipient billing.pub");
-  session.on_run(*command, [options, &session] { return collect_usage(*options, session); });
+  session.on_run(command, [options, &session] { return collect_usage(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -45,7 +45,7 @@ Outcome<std::vector<usage::FleetGpu>> reported_gpus(const FleetReportOptions& op
     DAYMARK_TRY(const ChipId id, resolve_chip(text, options.authority));
     const auto found = std::ranges::find(all, id, &usage::FleetGpu::id);
     if (found == all.end()) {
-      return refuse(errc::usage_wrong, "--chip",
+      return refuse(errc::usage_wrong, "--gpu",
                     text + " is not enrolled in this fleet. See `daymark gpu list`.");
     }
     out.push_back(*found);
@@ -176,26 +176,22 @@ Outcome<Exit> report_fleet(FleetReportOptions options, const Session& session) {
 
 }  // namespace
 
-void add_usage_fleet(CLI::App& family, Session& session) {
+void define_usage_fleet(CLI::App& command, Session& session) {
   auto options = std::make_shared<FleetReportOptions>();
   options->shape.by = {"program", "user", "account"};
   options->shape.has_hosts = true;
-  CLI::App* command = family.add_subcommand(
-      "fleet", "Verify the proofs of all hosts, and report the usage of the whole fleet");
-  command->add_option("proof", options->files, "Proofs from `daymark usage export`")->required();
-  command
-      ->add_option("--chip", options->chips,
-                   "Report only these GPUs, separated by commas: HOST/gpu0, a serial number or "
-                   "the start of a chip ID")
-      ->delimiter(',')
-      ->allow_extra_args(false);
-  add_shape_options(*command, options->shape);
-  add_authority_options(*command, options->authority);
-  command->footer(
+  add_required(command, "proof", options->files, "Proofs from `daymark usage export`");
+  add_repeatable(command, "--gpu", options->chips,
+                 "Report only these GPUs, separated by commas: HOST/gpu0, a serial number or the "
+                 "start of a chip ID")
+      ->delimiter(',');
+  add_shape_options(command, options->shape);
+  add_authority_options(command, options->authority);
+  command.footer(
       "The exit status is 1 if a proof is not valid, and 3 if a GPU that was in the fleet has no "
       "proof, or its proof is partial or ends before the month does.\n"
       "Example: daymark usage fleet proofs/*.proof --by host,account --csv december.csv");
-  session.on_run(*command, [options, &session] { return report_fleet(*options, session); });
+  session.on_run(command, [options, &session] { return report_fleet(*options, session); });
 }
 
 }  // namespace daymark::cli

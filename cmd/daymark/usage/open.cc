@@ -40,25 +40,23 @@ Outcome<Exit> open_records(OpenOptions options, const Session& session) {
 
 }  // namespace
 
-void add_usage_open(CLI::App& family, Session& session) {
+void define_usage_open(CLI::App& command, Session& session) {
   auto options = std::make_shared<OpenOptions>();
-  CLI::App* command = family.add_subcommand(
-      "open", "Export selected usage records, with proof that the GPUs counted them");
-  command->add_option("--job", options->choice.job,
-                      "Export only this job, given by name (slurm:1234) or ID");
-  command->add_option("--month", options->month,
-                      "Export only this month (UTC), for example 2026-12");
-  command->add_option("--chip", options->choice.chip, "Export only this GPU, for example gpu0");
+  command.add_option("--job", options->choice.job,
+                     "Export only this job, given by name (slurm:1234) or ID");
+  command.add_option("--month", options->month,
+                     "Export only this month (UTC), for example 2026-12");
+  command.add_option("--gpu", options->choice.chip, "Export only this GPU, for example gpu0");
   command
-      ->add_option("--number", options->choice.numbers,
-                   "Export only the records at these positions in a GPU's ledger (comma-separated, "
-                   "starting at 0)")
+      .add_option("--number", options->choice.numbers,
+                  "Export only the records at these positions in a GPU's ledger (comma-separated, "
+                  "starting at 0)")
       ->delimiter(',');
-  command->add_flag("--with-label", options->with_label,
-                    "Include each job's name, program, user, account and partition");
-  command->add_option("--out", options->out, "File to write")->required();
-  command->footer("Example: daymark usage open --job slurm:1234 --with-label --out job.proof");
-  session.on_run(*command, [options, &session] { return open_records(*options, session); });
+  command.add_flag("--with-label", options->with_label,
+                   "Include each job's name, program, user, account and partition");
+  add_required(command, "--out", options->out, "File to write");
+  command.footer("Example: daymark usage open --job slurm:1234 --with-label --out job.proof");
+  session.on_run(command, [options, &session] { return open_records(*options, session); });
 }
 
 }  // namespace daymark::cli

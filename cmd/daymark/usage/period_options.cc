@@ -41,10 +41,8 @@ void PeriodOptions::add_to(CLI::App& command) {
       command.add_option("--from", from, "First day to cover, for example 2027-03-01")
           ->excludes(whole);
   first->needs(command.add_option("--to", to, "Last day to cover")->needs(first));
-  command
-      .add_option("--time-zone", zone,
-                  "Time zone in which days begin, such as Europe/Berlin or +08:00")
-      ->capture_default_str();
+  add_with_default(command, "--time-zone", zone,
+                   "Time zone in which days begin, such as Europe/Berlin or +08:00");
 }
 
 Outcome<billing::Period> PeriodOptions::parse() const {

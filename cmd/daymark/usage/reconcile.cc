@@ -139,53 +139,47 @@ Outcome<Exit> reconcile(const ReconcileOptions& options, const Session& session)
 
 }  // namespace
 
-void add_usage_reconcile(CLI::App& family, Session& session) {
+void define_usage_reconcile(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReconcileOptions>();
-  CLI::App* command = family.add_subcommand(
-      "reconcile", "Compare recorded GPU usage with Slurm accounting and the machine's power log");
-  command->add_option("proof", options->proofs,
-                      "Proofs from `daymark usage export` (default: this host's own records)");
-  command->add_option(
+  command.add_option("proof", options->proofs,
+                     "Proofs from `daymark usage export` (default: this host's own records)");
+  command.add_option(
       "--sacct", options->sacct,
       "File with the output of `sacct -P`, including JobIDRaw, AllocTRES, Elapsed and NodeList");
+  add_repeatable(command, "--node", options->nodes,
+                 "This host's name in Slurm's NodeList (default: the host name). With proofs, "
+                 "write HOST=NAME, and repeat it for each host that has another name");
   command
-      ->add_option("--node", options->nodes,
-                   "This host's name in Slurm's NodeList (default: the host name). With proofs, "
-                   "write HOST=NAME, and repeat it for each host that has another name")
-      ->allow_extra_args(false);
-  command
-      ->add_option("--devices-per-gpu", options->devices_per_gpu,
-                   "Number of dies or partitions that Slurm counts for one card (default: that "
-                   "of this host's cards, or 1 with proofs)")
+      .add_option("--devices-per-gpu", options->devices_per_gpu,
+                  "Number of dies or partitions that Slurm counts for one card (default: that of "
+                  "this host's cards, or 1 with proofs)")
       ->check(CLI::Range(1, 1024));
-  command->add_option("--month", options->month,
-                      "Month that the accounting covers (UTC), for example 2026-12. Jobs from "
-                      "other months are not reported as missing from it");
-  command->add_option("--power", options->power,
-                      "Power log from the management controller (BMC): a table of time and watts");
-  command->add_option(
+  command.add_option("--month", options->month,
+                     "Month that the accounting covers (UTC), for example 2026-12. Jobs from other "
+                     "months are not reported as missing from it");
+  command.add_option("--power", options->power,
+                     "Power log from the management controller (BMC): a table of time and watts");
+  command.add_option(
       "--power-began", options->power_began,
       "Start time of the power log (RFC 3339), if its times are seconds since the start");
+  add_repeatable(command, "--power-column", options->power_columns,
+                 "Name or number of the column with the machine's power. Repeat it to add up "
+                 "several columns (default: detected)");
   command
-      ->add_option("--power-column", options->power_columns,
-                   "Name or number of the column with the machine's power. Repeat it to add up "
-                   "several columns (default: detected)")
-      ->allow_extra_args(false);
-  command
-      ->add_option("--power-unit", options->power_unit,
-                   "Unit of the power column (default: the unit in its header, or W)")
+      .add_option("--power-unit", options->power_unit,
+                  "Unit of the power column (default: the unit in its header, or W)")
       ->check(CLI::IsMember({"W", "kW"}));
-  command->add_option("--time-zone", options->time_zone,
-                      "Time zone of the power log, if its times state none, such as Asia/Shanghai "
-                      "or +08:00 (default: UTC)");
-  command->add_option("--encoding", options->encoding,
-                      "Encoding of the files, such as GB18030 or Big5 (default: detected)");
-  add_authority_options(*command, options->authority);
-  command->footer(
+  command.add_option("--time-zone", options->time_zone,
+                     "Time zone of the power log, if its times state none, such as Asia/Shanghai "
+                     "or +08:00 (default: UTC)");
+  command.add_option("--encoding", options->encoding,
+                     "Encoding of the files, such as GB18030 or Big5 (default: detected)");
+  add_authority_options(command, options->authority);
+  command.footer(
       "The exit status is 1 if there is a difference, and 3 if the comparison is incomplete.\n"
       "Example: daymark usage reconcile --month 2026-12 --sacct sacct.txt --power bmc.csv\n"
       "Example: daymark usage reconcile proofs/*.proof --month 2026-12 --sacct sacct.txt");
-  session.on_run(*command, [options, &session] { return reconcile(*options, session); });
+  session.on_run(command, [options, &session] { return reconcile(*options, session); });
 }
 
 }  // namespace daymark::cli

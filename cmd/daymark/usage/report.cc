@@ -118,14 +118,12 @@ void add_shape_options(CLI::App& command, StatementShape& shape) {
   }
   command.add_option("--month", shape.month,
                      "Month to report (UTC), for example 2026-12 (default: all months)");
-  command
-      .add_option(
-          "--by", shape.by,
-          fmt::format("Columns to group by, separated by commas: {}", fmt::join(columns, ", ")))
+  add_with_default(
+      command, "--by", shape.by,
+      fmt::format("Columns to group by, separated by commas: {}", fmt::join(columns, ", ")))
       ->delimiter(',')
       ->allow_extra_args(!shape.has_hosts)
-      ->check(CLI::IsMember(columns))
-      ->capture_default_str();
+      ->check(CLI::IsMember(columns));
   command.add_option("--csv", shape.csv, "Also write the report to this CSV file");
   command.add_option("--html", shape.html, "Also write the report to this HTML file, with charts");
 }
@@ -149,31 +147,27 @@ Outcome<usage::Statement> shaped_statement(const StatementShape& shape, const St
   return out;
 }
 
-void add_usage_report(CLI::App& family, Session& session) {
+void define_usage_report(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReportOptions>();
-  CLI::App* command =
-      family.add_subcommand("report", "Report the GPU hours and energy recorded on this machine");
-  add_shape_options(*command, options->shape);
-  add_label_options(*command, options->labels);
-  command->add_option("--sign", options->proof,
-                      "Write the records and the GPUs' signatures to this file. Anyone can then "
-                      "verify the report with `daymark verify usage`");
-  command->footer(
-      "Example: daymark usage report --month 2026-12 --by account,user --csv december.csv "
-      "--html december.html --sign december.proof");
-  session.on_run(*command, [options, &session] { return report_usage(*options, session); });
+  add_shape_options(command, options->shape);
+  add_label_options(command, options->labels);
+  command.add_option("--sign", options->proof,
+                     "Write the records and the GPUs' signatures to this file. Anyone can then "
+                     "verify the report with `daymark verify usage`");
+  command.footer(
+      "Example: daymark usage report --month 2026-12 --by account,user --csv december.csv --html "
+      "december.html --sign december.proof");
+  session.on_run(command, [options, &session] { return report_usage(*options, session); });
 }
 
-void add_usage_export(CLI::App& family, Session& session) {
+void define_usage_export(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReportOptions>();
-  CLI::App* command = family.add_subcommand(
-      "export", "Write this host's signed usage, with all job labels, for the fleet's report");
-  command->add_option("--month", options->shape.month,
-                      "Month to export (UTC), for example 2026-12 (default: all months)");
-  command->add_option("--out", options->proof, "File to write")->required();
-  add_label_options(*command, options->labels);
-  command->footer("Example: daymark usage export --month 2026-12 --out node1.proof");
-  session.on_run(*command, [options, &session] { return export_usage(*options, session); });
+  command.add_option("--month", options->shape.month,
+                     "Month to export (UTC), for example 2026-12 (default: all months)");
+  add_required(command, "--out", options->proof, "File to write");
+  add_label_options(command, options->labels);
+  command.footer("Example: daymark usage export --month 2026-12 --out node1.proof");
+  session.on_run(command, [options, &session] { return export_usage(*options, session); });
 }
 
 }  // namespace daymark::cli

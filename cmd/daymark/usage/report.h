@@ -11,9 +11,6 @@
 
 namespace daymark::cli {
 
-void add_usage_report(CLI::App& family, Session& session);
-void add_usage_export(CLI::App& family, Session& session);
-
 /// The period and grouping of a report, and its output files.
 struct StatementShape {
   std::string month;

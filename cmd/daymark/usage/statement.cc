@@ -197,41 +197,38 @@ Outcome<std::optional<billing::PriceList>> optional_prices(const std::string& fi
   return billing::PriceList::parse(std::move(text), file);
 }
 
-void add_usage_statement(CLI::App& family, Session& session) {
+void define_usage_statement(CLI::App& command, Session& session) {
   auto options = std::make_shared<WriteStatementOptions>();
-  CLI::App* command = family.add_subcommand(
-      "statement", "Write a verifiable statement of GPU usage for the fleet or one account");
-  options->period.add_to(*command);
-  command->add_option("--account", options->account,
-                      "Cover only this account, and disclose no other");
+  options->period.add_to(command);
+  command.add_option("--account", options->account,
+                     "Cover only this account, and disclose no other");
   command
-      ->add_option("--by", options->by,
-                   fmt::format("Columns to group by, separated by commas: {} (default: account, or "
-                               "user,job with --account)",
-                               fmt::join(billing::column_names, ", ")))
+      .add_option("--by", options->by,
+                  fmt::format("Columns to group by, separated by commas: {} (default: account, or "
+                              "user,job with --account)",
+                              fmt::join(billing::column_names, ", ")))
       ->delimiter(',');
-  command->add_option("--prices", options->prices, prices_help);
+  command.add_option("--prices", options->prices, prices_help);
   command
-      ->add_option("--out", options->out,
-                   "Write NAME.html, NAME.csv, NAME.proof and, with --prices, NAME.focus.csv "
-                   "(default: usage-PERIOD or usage-PERIOD-ACCOUNT)")
+      .add_option("--out", options->out,
+                  "Write NAME.html, NAME.csv, NAME.proof and, with --prices, NAME.focus.csv "
+                  "(default: usage-PERIOD or usage-PERIOD-ACCOUNT)")
       ->type_name("NAME");
-  command->add_option("--usage-key", options->keys,
-                      "Secret key that opens the names of jobs. Repeat it for earlier keys "
-                      "(default: client/usage.key in the local installation)");
+  command.add_option("--usage-key", options->keys,
+                     "Secret key that opens the names of jobs. Repeat it for earlier keys "
+                     "(default: client/usage.key in the local installation)");
   command
-      ->add_option("--include", options->included,
-                   "Also count these files from `daymark usage export`, for hosts that sent no "
-                   "summaries")
+      .add_option(
+          "--include", options->included,
+          "Also count these files from `daymark usage export`, for hosts that sent no summaries")
       ->type_name("PROOF");
-  add_authority_options(*command, options->authority);
-  command->footer(
+  add_authority_options(command, options->authority);
+  command.footer(
       "The exit status is 3 if the statement is incomplete, because its period has not ended or a "
       "GPU did not report to the end. The files are still written.\n"
       "Example: daymark usage statement --month 2027-03 --time-zone Europe/Berlin --prices "
       "prices.csv");
-  session.on_run(*command,
-                 [options, &session] { return write_usage_statement(*options, session); });
+  session.on_run(command, [options, &session] { return write_usage_statement(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -65,61 +65,39 @@ Outcome<Exit> account(UsageOptions options, const Session& session) {
   return Exit::success;
 }
 
-void add_account(CLI::App& family, Session& session) {
+}  // namespace
+
+void define_usage_telemetry(CLI::App& command, Session& session) {
   auto options = std::make_shared<UsageOptions>();
-  CLI::App* command = family.add_subcommand(
-      "account", "Calculate GPU time, energy and operations from a telemetry file");
+  add_required(command, "file", options->file,
+               "Telemetry file from Daymark, nvidia-smi, dcgmi, amd-smi, rocm-smi, npu-smi, "
+               "Grafana or Prometheus");
+  CLI::Option* peak =
+      command.add_option("--peak-tera-ops", options->account.peak_tera_ops,
+                         "Peak performance of one GPU, in 10^12 operations per second (default: "
+                         "that of the model named in the telemetry)");
   command
-      ->add_option("file", options->file,
-                   "Telemetry file from Daymark, nvidia-smi, dcgmi, amd-smi, rocm-smi, npu-smi, "
-                   "Grafana or Prometheus")
-      ->required();
-  CLI::Option* peak = command->add_option(
-      "--peak-tera-ops", options->account.peak_tera_ops,
-      "Peak performance of one GPU, in 10^12 operations per second (default: that "
-      "of the model named in the telemetry)");
-  command
-      ->add_option("--chip", options->chip,
-                   "Take the peak performance from this catalogue model, for example h100-sxm or "
-                   "\"NVIDIA H20\"")
+      .add_option("--gpu-model", options->chip,
+                  "Take the peak performance from this catalogue model, for example h100-sxm or "
+                  "\"NVIDIA H20\"")
       ->excludes(peak);
-  command->add_option("--peak-clock-mhz", options->account.peak_clock_mhz,
-                      "Clock speed in MHz at which the GPU reaches its peak. It narrows the bounds "
-                      "if the telemetry includes clock speeds (default: from the catalogue)");
-  command
-      ->add_option("--gap-seconds", options->gap_seconds,
-                   "Treat the time between two samples as unknown if they are more than this many "
-                   "seconds apart")
-      ->check(CLI::Range(0.001, 86'400.0))
-      ->capture_default_str();
-  command->add_option("--interval", options->interval, "Length of the intervals listed in JSON")
-      ->capture_default_str();
-  options->telemetry.add_to(*command);
-  command->footer(
+  command.add_option("--peak-clock-mhz", options->account.peak_clock_mhz,
+                     "Clock speed in MHz at which the GPU reaches its peak. It narrows the bounds "
+                     "if the telemetry includes clock speeds (default: from the catalogue)");
+  add_with_default(
+      command, "--gap-seconds", options->gap_seconds,
+      "Treat the time between two samples as unknown if they are more than this many seconds apart")
+      ->check(CLI::Range(0.001, 86'400.0));
+  add_with_default(command, "--interval", options->interval,
+                   "Length of the intervals listed in JSON");
+  options->telemetry.add_to(command);
+  command.footer(
       "Example: daymark usage telemetry data/telemetry/h100_nanogpt_baseline.csv --gpu-model "
       "h100-sxm");
-  session.on_run(*command, [options, peak, &session] {
+  session.on_run(command, [options, peak, &session] {
     options->names_peak = peak->count() > 0;
     return account(*options, session);
   });
-}
-
-}  // namespace
-
-void add_usage(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand("usage", "Report and verify GPU usage");
-  family->require_subcommand(1);
-  add_usage_statement(*family, session);
-  add_usage_collect(*family, session);
-  add_account(*family, session);
-  add_usage_classify(*family, session);
-  add_usage_learn(*family, session);
-  add_usage_report(*family, session);
-  add_usage_export(*family, session);
-  add_usage_fleet(*family, session);
-  add_usage_open(*family, session);
-  add_usage_check(*family, session);
-  add_usage_reconcile(*family, session);
 }
 
 }  // namespace daymark::cli

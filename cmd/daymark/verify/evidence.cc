@@ -312,17 +312,15 @@ Outcome<Exit> explain(const std::string& file, const Session& session) {
 }
 
 void add_trust_options(CLI::App& command, EvidenceOptions& options) {
-  command
-      .add_option("--collateral", options.collateral,
-                  "File or directory with collateral from Intel, AMD or NVIDIA, as `evidence "
-                  "fetch` writes it; repeatable")
-      ->allow_extra_args(false);
+  add_repeatable(command, "--collateral", options.collateral,
+                 "File or directory with collateral from Intel, AMD or NVIDIA, as `evidence fetch` "
+                 "writes it; repeatable");
   command.add_option("--chain", options.chain, "Certificate chain (PEM, leaf first)");
   command.add_option("--ascend-root", options.ascend_root,
                      "Root and intermediate certificates to trust for Ascend quotes (PEM or DER)");
   command.add_option("--rim", options.references,
                      "Reference values (SWID XML, or signed CoRIM); repeatable");
-  command.add_option("--key", options.key,
+  command.add_option("--signer", options.key,
                      "Public key of the signer of the attestation token or governor's attestation "
                      "(PEM, JWK or JWK Set)");
   command.add_option("--rim-key", options.rim_key, "Public key of the CoRIM's signer (PEM or JWK)");
@@ -344,65 +342,45 @@ std::string find_empty_option(const CLI::App& command) {
   return {};
 }
 
-void add_verify(CLI::App& family, Session& session) {
+}  // namespace
+
+void define_verify_evidence(CLI::App& command, Session& session) {
   auto options = std::make_shared<EvidenceOptions>();
-  CLI::App* command =
-      family.add_subcommand("verify", "Verify attestation reports and reference values offline");
+  add_required(command, "file", options->files,
+               "Files to verify: a GPU cloud's answer (JSON), a TDX quote, an SEV-SNP report, an "
+               "NVIDIA report (raw, hexadecimal, JSON or Redfish), reference values (XML), an "
+               "Ascend quote, a TPM statement, a host description (JSON), an attestation token "
+               "(COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a governor's attestation "
+               "(EAT, with or without its submodules)");
   command
-      ->add_option("file", options->files,
-                   "Files to verify: a GPU cloud's answer (JSON), a TDX quote, an SEV-SNP report, "
-                   "an NVIDIA report (raw, hexadecimal, JSON or Redfish), reference "
-                   "values (XML), an Ascend quote, a TPM statement, a host description (JSON), an "
-                   "attestation token (COSE: PSA, EAT, CoRIM), an attestation result (EAR), or a "
-                   "governor's attestation (EAT, with or without its submodules)")
-      ->required();
-  command
-      ->add_option("--kind", options->kind,
-                   "Kind of evidence: nvidia, ascend, tpm, host, token or governor (default: "
-                   "detected from the file)")
+      .add_option("--kind", options->kind,
+                  "Kind of evidence: nvidia, ascend, tpm, host, token or governor (default: "
+                  "detected from the file)")
       ->check(CLI::IsMember({"nvidia", "ascend", "tpm", "host", "token", "governor"}));
-  add_trust_options(*command, *options);
-  add_tpm_options(*command, options->tpm);
-  add_governor_options(*command, options->governor);
+  add_trust_options(command, *options);
+  add_tpm_options(command, options->tpm);
+  add_governor_options(command, options->governor);
   CLI::Option* const ear =
-      command->add_flag("--ear", options->ear, "Print an attestation result (EAR, unsigned JSON)");
+      command.add_flag("--ear", options->ear, "Print an attestation result (EAR, unsigned JSON)");
   command
-      ->add_flag("--ear-draft", options->ear_draft,
-                 "With --ear, use the field names of the current IETF draft instead of those of "
-                 "Veraison's releases")
+      .add_flag("--ear-draft", options->ear_draft,
+                "With --ear, use the field names of the current IETF draft instead of those of "
+                "Veraison's releases")
       ->needs(ear);
-  command->footer(
-      "Example: daymark verify evidence report.hex --chain chain.pem --rim driver.xml "
-      "--rim vbios.xml --as-of 2025-08-21T12:00:00Z");
-  session.on_run(*command, [command, options, &session] {
-    options->empty_option = find_empty_option(*command);
+  command.footer(
+      "Example: daymark verify evidence report.hex --chain chain.pem --rim driver.xml --rim "
+      "vbios.xml --as-of 2025-08-21T12:00:00Z");
+  session.on_run(command, [&command, options, &session] {
+    options->empty_option = find_empty_option(command);
     return verify_evidence(*options, session);
   });
 }
 
-void add_explain(CLI::App& family, Session& session) {
+void define_evidence_explain(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
-  CLI::App* command =
-      family.add_subcommand("explain",
-                            "Print every field of an evidence file: a governor's attestation, a "
-                            "report, an attestation token, a CoRIM, reference values, an OCSP "
-                            "response, or a TPM statement, key, signature or event log");
-  command->add_option("file", *file, "File to decode; its contents are not verified")->required();
-  command->footer("Example: daymark evidence explain report.hex");
-  session.on_run(*command, [file, &session] { return explain(*file, session); });
-}
-
-}  // namespace
-
-void add_evidence(CLI::App& app, Session& session) {
-  CLI::App* family =
-      app.add_subcommand("evidence", "Verify and inspect attestation evidence from devices");
-  family->require_subcommand(1);
-  add_verify(*family, session);
-  add_evidence_fetch(*family, session);
-  add_explain(*family, session);
-  add_evidence_compare(*family, session);
-  add_evidence_nonce(*family, session);
+  add_required(command, "file", *file, "File to decode; its contents are not verified");
+  command.footer("Example: daymark evidence explain report.hex");
+  session.on_run(command, [file, &session] { return explain(*file, session); });
 }
 
 }  // namespace daymark::cli

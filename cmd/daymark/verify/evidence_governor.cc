@@ -62,8 +62,8 @@ Outcome<evidence::Challenge> challenge_argument(const std::string& option,
 void add_governor_options(CLI::App& command, GovernorFiles& files) {
   constexpr auto group = "Governor";
   command
-      .add_option("--chip", files.chip,
-                  "Chip ID or name of the GPU that you expect; an alternative to --key")
+      .add_option("--gpu", files.chip,
+                  "Chip ID or name of the GPU that you expect; an alternative to --signer")
       ->group(group);
   command
       .add_option("--max-age", files.age,
@@ -94,17 +94,13 @@ Outcome<void> read_governor_options(const GovernorFiles& files,
   return {};
 }
 
-void add_evidence_nonce(CLI::App& family, Session& session) {
+void define_evidence_nonce(CLI::App& command, Session& session) {
   auto options = std::make_shared<NonceOptions>();
-  CLI::App* command = family.add_subcommand(
-      "nonce", "Derive the nonce for a submodule's evidence from the governor's nonce");
-  command->add_option("name", options->names, "Names of the submodules")->required();
-  command
-      ->add_option("--nonce", options->nonce,
-                   "The nonce that you send to the governor (hexadecimal)")
-      ->required();
-  command->footer("Example: daymark evidence nonce --nonce 5c1f… nvidia-gpu-0 tpm");
-  session.on_run(*command, [options, &session] { return print_nonces(*options, session); });
+  add_required(command, "name", options->names, "Names of the submodules");
+  add_required(command, "--nonce", options->nonce,
+               "The nonce that you send to the governor (hexadecimal)");
+  command.footer("Example: daymark evidence nonce --nonce 5c1f… nvidia-gpu-0 tpm");
+  session.on_run(command, [options, &session] { return print_nonces(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -28,7 +28,4 @@ void add_governor_options(CLI::App& command, GovernorFiles& files);
 [[nodiscard]] Outcome<void> read_governor_options(const GovernorFiles& files,
                                                   evidence::GovernorQuestion& question);
 
-/// Adds `evidence nonce`, which derives the nonces of submodules.
-void add_evidence_nonce(CLI::App& family, Session& session);
-
 }  // namespace daymark::cli

@@ -13,7 +13,7 @@ void add_tpm_options(CLI::App& command, evidence::TpmFiles& files) {
   add("--event-log", files.event_log,
       "Boot event log (crypto-agile format), or a TDX guest's CCEL or dstack log");
   add("--ek", files.endorsement, "Endorsement certificate (DER or PEM)");
-  add("--authorities", files.authorities,
+  add("--tpm-authorities", files.authorities,
       "CA certificates that you trust to issue endorsement certificates (PEM)");
   add("--reference-pcrs", files.reference,
       "PCR values that you expect (tpm2_pcrread output, or JSON)");

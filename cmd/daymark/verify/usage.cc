@@ -87,7 +87,7 @@ Outcome<Exit> check_host_proof(ByteView file, CheckOptions options, const Sessio
   if (!options.trust.empty() || !options.prices.empty()) {
     return refuse(errc::usage_wrong, options.trust.empty() ? "--prices" : "--trust",
                   "This option is for the proof of a statement. For a host's proof, pass the chip "
-                  "IDs with --chip.");
+                  "IDs with --trust-gpu.");
   }
   if (options.shape.by.empty()) options.shape.by = {"month"};
   DAYMARK_CHECK(check_report_columns(options.shape));
@@ -125,7 +125,7 @@ Outcome<Exit> check_proof(const CheckOptions& options, const Session& session) {
           input, {options.file, options.trust, options.prices, shape.by, shape.csv, shape.html},
           session);
     }
-    return refuse(errc::usage_wrong, options.chips.empty() ? "--month" : "--chip",
+    return refuse(errc::usage_wrong, options.chips.empty() ? "--month" : "--trust-gpu",
                   "The proof of a statement names its own period and GPUs. Leave this option out.");
   }
   std::error_code is_pipe;
@@ -141,33 +141,28 @@ Outcome<Exit> check_proof(const CheckOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_usage_check(CLI::App& family, Session& session) {
+void define_verify_usage(CLI::App& command, Session& session) {
   auto options = std::make_shared<CheckOptions>();
-  CLI::App* command = family.add_subcommand(
-      "check", "Verify the proof of a statement or of one host's usage, offline");
+  add_required(
+      command, "file", options->file,
+      "Proof from `usage statement`, `usage export`, `usage report --sign` or `usage open`");
+  command.add_option("--trust", options->trust,
+                     "For a statement: the fleet's fingerprint. Without it, the best possible "
+                     "result is 'consistent'");
+  command.add_option("--prices", options->prices, prices_help);
   command
-      ->add_option(
-          "file", options->file,
-          "Proof from `usage statement`, `usage export`, `usage report --sign` or `usage open`")
-      ->required();
-  command->add_option("--trust", options->trust,
-                      "For a statement: the fleet's fingerprint. Without it, the best possible "
-                      "result is 'consistent'");
-  command->add_option("--prices", options->prices, prices_help);
-  command
-      ->add_option("--chip", options->chips,
-                   "For a host's proof: chip IDs that you trust, separated by commas. Without "
-                   "them, the best possible "
-                   "result is 'consistent'")
+      .add_option("--trust-gpu", options->chips,
+                  "For a host's proof: chip IDs that you trust, separated by commas. Without them, "
+                  "the best possible result is 'consistent'")
       ->delimiter(',');
   options->shape.by.clear();
   options->shape.takes_statements = true;
-  add_shape_options(*command, options->shape);
-  command->footer(
+  add_shape_options(command, options->shape);
+  command.footer(
       "The exit status is 1 if the proof is refused, and 3 if it is only consistent or its "
       "statement is incomplete.\n"
       "Example: daymark verify usage usage-2027-03.proof --trust 9f2c…");
-  session.on_run(*command, [options, &session] { return check_proof(*options, session); });
+  session.on_run(command, [options, &session] { return check_proof(*options, session); });
 }
 
 }  // namespace daymark::cli

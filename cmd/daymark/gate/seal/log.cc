@@ -102,25 +102,21 @@ Outcome<Exit> verify_releases(const VerifyReleasesOptions& options, const Sessio
 
 }  // namespace
 
-void add_seal_log(CLI::App& family, Session& session) {
+void define_gate_seal_log(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
-  CLI::App* command =
-      family.add_subcommand("log", "List every request for the sealed data and its outcome");
-  command->add_option("file", *file, "The release log, or the key file next to it")->required();
-  command->footer("Example: daymark gate seal log data.key");
-  session.on_run(*command, [file, &session] { return show_releases(*file, session); });
+  add_required(command, "file", *file, "The release log, or the key file next to it");
+  command.footer("Example: daymark gate seal log data.key");
+  session.on_run(command, [file, &session] { return show_releases(*file, session); });
 }
 
-void add_verify_releases(CLI::App& family, Session& session) {
+void define_verify_releases(CLI::App& command, Session& session) {
   auto options = std::make_shared<VerifyReleasesOptions>();
-  CLI::App* command = family.add_subcommand(
-      "releases", "Verify a log of which GPUs received the key to sealed data");
-  command->add_option("file", options->file, "The release log")->required();
-  command->add_option("--sealed", options->others.sealed, "Sealed file that the log must refer to");
-  command->add_option("--grant", options->others.grants,
-                      "Grant file whose release must be in the log; repeatable");
-  command->footer("Example: daymark verify releases data.releases --sealed data.sealed");
-  session.on_run(*command, [options, &session] { return verify_releases(*options, session); });
+  add_required(command, "file", options->file, "The release log");
+  command.add_option("--sealed", options->others.sealed, "Sealed file that the log must refer to");
+  command.add_option("--grant", options->others.grants,
+                     "Grant file whose release must be in the log; repeatable");
+  command.footer("Example: daymark verify releases data.releases --sealed data.sealed");
+  session.on_run(command, [options, &session] { return verify_releases(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -88,24 +88,20 @@ Outcome<Exit> release_data(const ReleaseOptions& options, const Session& session
 
 }  // namespace
 
-void add_seal_release(CLI::App& family, Session& session) {
+void define_gate_seal_release(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReleaseOptions>();
-  CLI::App* command = family.add_subcommand(
-      "release", "Release the key to a host whose GPU meets the policy, and log the decision");
-  command
-      ->add_option("request", options->request,
-                   "Request file from the host, written by `daymark gate unseal --request`")
-      ->required();
-  command->add_option("--key", options->key, "Key file written by `daymark gate seal`")->required();
-  command->add_option("--policy", options->policy,
-                      "Policy file to use instead of the one that the data was sealed with");
-  command->add_option("--challenge", options->challenge,
-                      "The nonce that you gave the host to attest (hexadecimal)");
-  command->add_option("--out", options->out,
-                      "Grant file to write (default: next to the request, ending in .grant)");
-  command->footer(
+  add_required(command, "request", options->request,
+               "Request file from the host, written by `daymark gate unseal --request`");
+  add_required(command, "--data-key", options->key, "Key file written by `daymark gate seal`");
+  command.add_option("--policy", options->policy,
+                     "Policy file to use instead of the one that the data was sealed with");
+  command.add_option("--nonce", options->challenge,
+                     "The nonce that you gave the host to attest (hexadecimal)");
+  command.add_option("--out", options->out,
+                     "Grant file to write (default: next to the request, ending in .grant)");
+  command.footer(
       "Example: daymark gate seal release data.request --data-key data.key --out data.grant");
-  session.on_run(*command, [options, &session] { return release_data(*options, session); });
+  session.on_run(command, [options, &session] { return release_data(*options, session); });
 }
 
 }  // namespace daymark::cli

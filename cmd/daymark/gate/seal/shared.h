@@ -16,10 +16,10 @@ namespace daymark::cli {
   return sealing::zones_from(data_path("borders/countries.txt"));
 }
 
-/// Parses --challenge, which may be empty. Errors: errc::usage_wrong.
+/// Parses --nonce, which may be empty. Errors: errc::usage_wrong.
 [[nodiscard]] inline Outcome<std::vector<Byte>> challenge_option(const std::string& text) {
   if (text.empty()) return std::vector<Byte>();
-  DAYMARK_TRY(const evidence::Challenge challenge, challenge_argument("--challenge", text));
+  DAYMARK_TRY(const evidence::Challenge challenge, challenge_argument("--nonce", text));
   return challenge.bytes();
 }
 

@@ -76,8 +76,7 @@ void add_request_options(CLI::App& command, UnsealArguments& args) {
   const auto add = [&](const char* name, std::string& value, const char* help) {
     command.add_option(name, value, help)->group(group);
   };
-  add("--challenge", args.ask.challenge,
-      "The nonce that the owner asked you to attest (hexadecimal)");
+  add("--nonce", args.ask.challenge, "The nonce that the owner asked you to attest (hexadecimal)");
   add("--tpm-document", args.ask.tpm_document,
       "The maker's record of the host's TPM, from `daymark gpu enroll`; needed if the policy "
       "requires L2");
@@ -85,15 +84,11 @@ void add_request_options(CLI::App& command, UnsealArguments& args) {
 
 void add_opening_options(CLI::App& command, UnsealArguments& args) {
   constexpr auto group = "Grant";
-  command
-      .add_option("--room", args.open.room,
-                  "Memory limit for the decrypted data passed to a program, such as 50% or 200g")
-      ->capture_default_str()
+  add_with_default(command, "--room", args.open.room,
+                   "Memory limit for the decrypted data passed to a program, such as 50% or 200g")
       ->group(group);
-  command
-      .add_option("--notice", args.open.notice,
-                  "How long before the release expires the program is asked to exit")
-      ->capture_default_str()
+  add_with_default(command, "--notice", args.open.notice,
+                   "How long before the release expires the program is asked to exit")
       ->group(group);
   command
       .add_flag("--keep-key", args.open.keep_key,
@@ -108,39 +103,37 @@ void add_opening_options(CLI::App& command, UnsealArguments& args) {
 
 }  // namespace
 
-void add_unseal(CLI::App& app, Session& session) {
+void define_gate_unseal(CLI::App& command, Session& session) {
   auto args = std::make_shared<UnsealArguments>();
-  CLI::App* command =
-      app.add_subcommand("unseal", "Request the key to sealed data, and decrypt the data");
-  command->add_option("sealed", args->open.sealed, "Sealed file from the data's owner")->required();
+  add_required(command, "sealed", args->open.sealed, "Sealed file from the data's owner");
   CLI::Option* request =
-      command->add_flag("--request", args->request, "Write a request file to send to the owner");
-  CLI::Option* grant = command->add_option(
+      command.add_flag("--request", args->request, "Write a request file to send to the owner");
+  CLI::Option* grant = command.add_option(
       "--grant", args->grant, "Grant file that the owner sent in answer to your request");
-  CLI::Option* owner = add_other_authority(*command, args->owner, "owner",
+  CLI::Option* owner = add_other_authority(command, args->owner, "owner",
                                            "URL of the owner's `daymark service key-release`, to "
                                            "request the key and decrypt in one step");
   request->excludes(grant)->excludes(owner);
   grant->excludes(owner);
-  command->add_option("--out", args->open.out,
-                      "File or directory to write the request or the decrypted data to");
-  add_governor_options(*command, args->open.governor);
+  command.add_option("--out", args->open.out,
+                     "File or directory to write the request or the decrypted data to");
+  add_governor_options(command, args->open.governor);
   add_authority_options(
-      *command, args->ask.authority,
+      command, args->ask.authority,
       "URL of the GPU's authority, used for a request (default: the one started by `daymark up`)");
-  add_request_options(*command, *args);
-  add_opening_options(*command, *args);
-  command->add_option("command", args->open.command,
-                      "-- PROGRAM ARGUMENT…: program to run. It finds the decrypted data in "
-                      "memory, at {} or $DAYMARK_DATA, until the release expires");
-  command->footer(
+  add_request_options(command, *args);
+  add_opening_options(command, *args);
+  command.add_option("command", args->open.command,
+                     "-- PROGRAM ARGUMENT…: program to run. It finds the decrypted data in memory, "
+                     "at {} or $DAYMARK_DATA, until the release expires");
+  command.footer(
       "Examples:\n"
       "  daymark gate unseal --request data.sealed --out data.request\n"
       "  daymark gate unseal data.sealed --grant data.grant --out data\n"
       "  daymark gate unseal data.sealed --owner https://owner:7443 --owner-credential c --out "
       "data\n"
       "  daymark gate unseal data.sealed --grant data.grant -- ./train --data={}");
-  session.on_run(*command, [args, &session] { return run_unseal(*args, session); });
+  session.on_run(command, [args, &session] { return run_unseal(*args, session); });
 }
 
 }  // namespace daymark::cli

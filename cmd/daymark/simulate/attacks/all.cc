@@ -33,36 +33,33 @@ Outcome<Exit> attack_all(const AllOptions& options, const Session& session) {
 
 }  // namespace
 
-void add_redteam_all(CLI::App& family, Session& session) {
+void define_simulate_attacks(CLI::App& command, Session& session) {
+  command.require_subcommand(0, 1);
   auto options = std::make_shared<AllOptions>();
-  CLI::Option* all = family.add_flag(
+  CLI::Option* all = command.add_flag(
       "--all", options->all, "Run the attacks in the threat model against simulated fleets");
-  family.add_option("--html", options->files.html, "Write the results to this HTML file")
+  command.add_option("--html", options->files.html, "Write the results to this HTML file")
       ->needs(all);
-  family
+  command
       .add_option(
           "--markdown", options->files.markdown,
           "Write the results to this Markdown file, between its begin and end markers if it exists")
       ->needs(all);
-  family
-      .add_option("--seed", options->campaign.fleet.seed,
-                  "Random seed; the same seed gives the same results")
+  add_with_default(command, "--seed", options->campaign.fleet.seed,
+                   "Random seed; the same seed gives the same results")
+      ->needs(all);
+  add_with_default(command, "--gpus", options->campaign.fleet.chips,
+                   "Number of GPUs in each simulated fleet")
       ->needs(all)
-      ->capture_default_str();
-  family
-      .add_option("--chips", options->campaign.fleet.chips,
-                  "Number of GPUs in each simulated fleet")
-      ->needs(all)
-      ->check(CLI::Range(100, 1'000'000))
-      ->capture_default_str();
-  family.footer(
+      ->check(CLI::Range(100, 1'000'000));
+  command.footer(
       "--all takes a few minutes. The exit status is 1 if an attack that should be stopped "
       "succeeds.\n"
       "Example: daymark simulate attacks --all --html attacks.html");
-  for (CLI::App* const other : family.get_subcommands({}))
+  for (CLI::App* const other : command.get_subcommands({}))
     other->excludes(all);
-  family.callback([options, &family, &session] {
-    if (!family.get_subcommands().empty()) return;
+  command.callback([options, &command, &session] {
+    if (!command.get_subcommands().empty()) return;
     if (!options->all) throw CLI::RequiredError("--all or a subcommand");
     session.run([&] { return attack_all(*options, session); });
   });

@@ -69,37 +69,26 @@ Outcome<Exit> split_view(const SplitViewOptions& options, const Session& session
 
 }  // namespace
 
-void add_redteam(CLI::App& app, Session& session) {
-  CLI::App* family = app.add_subcommand(
-      "redteam", "Run attacks against your own fleet to check that they are refused");
-  family->require_subcommand(0, 1);
+void define_simulate_attacks_hand_over(CLI::App& command, Session& session) {
   auto order = std::make_shared<HandOverOptions>();
-  CLI::App* command = family->add_subcommand(
-      "hand-over", "Send an order directly to a governor, bypassing the authority");
-  command->add_option("order", order->file, "Order file")->required();
-  command->add_option("--governor", order->socket, "Path of the governor's socket")->required();
-  command->add_option("--proof", order->proof,
-                      "File with a log proof to send with the order, such as a forged one");
-  command->footer("Example: daymark simulate attacks hand-over secret.order --governor g.sock");
-  session.on_run(*command, [order, &session] { return hand_over(*order, session); });
+  add_required(command, "order", order->file, "Order file");
+  add_required(command, "--governor", order->socket, "Path of the governor's socket");
+  command.add_option("--proof", order->proof,
+                     "File with a log proof to send with the order, such as a forged one");
+  command.footer("Example: daymark simulate attacks hand-over secret.order --governor g.sock");
+  session.on_run(command, [order, &session] { return hand_over(*order, session); });
+}
 
-  add_redteam_location(*family, session);
-  add_redteam_law(*family, session);
-  add_redteam_stocktake(*family, session);
-  add_redteam_gates(*family, session);
+void define_simulate_attacks_split_view(CLI::App& command, Session& session) {
   auto view = std::make_shared<SplitViewOptions>();
-  CLI::App* split = family->add_subcommand(
-      "split-view", "Ask a witness to cosign a second, conflicting log history");
-  split->add_option("--log-key", view->log_key, "File with the log's private key")->required();
-  split->add_option("--dir", view->folder, "Directory in which to create the second log")
-      ->required();
-  split->add_option("--witness", view->url, "URL of the witness")->required();
-  split->add_option("--vkey", view->vkey, "Verifier key of the witness")->required();
-  split->footer(
+  add_required(command, "--log-key", view->log_key, "File with the log's private key");
+  add_required(command, "--data-dir", view->folder, "Directory in which to create the second log");
+  add_required(command, "--witness-url", view->url, "URL of the witness");
+  add_required(command, "--vkey", view->vkey, "Verifier key of the witness");
+  command.footer(
       "Example: daymark simulate attacks split-view --log-key l.key --data-dir x --witness-url URL "
       "…");
-  session.on_run(*split, [view, &session] { return split_view(*view, session); });
-  add_redteam_all(*family, session);
+  session.on_run(command, [view, &session] { return split_view(*view, session); });
 }
 
 }  // namespace daymark::cli

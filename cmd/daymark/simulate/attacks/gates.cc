@@ -4,13 +4,12 @@
 
 namespace daymark::cli {
 
-void add_redteam_gates(CLI::App& family, Session& session) {
-  CLI::App* command = family.add_subcommand("gates", "Try to bypass each gate on this machine");
-  command->footer(
+void define_simulate_attacks_gates(CLI::App& command, Session& session) {
+  command.footer(
       "The test creates its own cgroup and uses /dev/fuse as a mock GPU. The exit status is 1 if "
       "an attack that should be stopped succeeds.\n"
       "Example: daymark simulate attacks gates");
-  session.on_run(*command, [&session]() -> Outcome<Exit> {
+  session.on_run(command, [&session]() -> Outcome<Exit> {
     const redteam::GateReport report = redteam::attack_gates();
     session.print_text(redteam::to_json(report), redteam::to_text(report));
     return exit_of(report.as_promised());

@@ -25,17 +25,14 @@ Outcome<Exit> attack_law(std::uint64_t seed, const Session& session) {
 
 }  // namespace
 
-void add_redteam_law(CLI::App& family, Session& session) {
+void define_simulate_attacks_law(CLI::App& command, Session& session) {
   auto seed = std::make_shared<std::uint64_t>(1);
-  CLI::App* command =
-      family.add_subcommand("law", "Test whether a single party can stop or release GPUs");
-  command->add_option("--seed", *seed, "Random seed; the same seed gives the same fleet")
-      ->capture_default_str();
-  command->footer(
+  add_with_default(command, "--seed", *seed, "Random seed; the same seed gives the same fleet");
+  command.footer(
       "The test uses a simulated fleet in memory and takes about a minute. The exit status is 1 if "
       "an attack that should be stopped succeeds.\n"
       "Example: daymark simulate attacks law");
-  session.on_run(*command, [seed, &session] { return attack_law(*seed, session); });
+  session.on_run(command, [seed, &session] { return attack_law(*seed, session); });
 }
 
 }  // namespace daymark::cli

@@ -47,43 +47,37 @@ Outcome<Exit> attack_location(LocationAttackOptions options, const Session& sess
 
 }  // namespace
 
-void add_redteam_location(CLI::App& family, Session& session) {
+void define_simulate_attacks_location(CLI::App& command, Session& session) {
   auto options = std::make_shared<LocationAttackOptions>();
   options->nodes = data_path("rtt/cloud/nodes.csv");
   options->rtt = data_path("rtt/cloud/rtt.csv");
-  CLI::App* command =
-      family.add_subcommand("location", "Test whether false location claims are detected");
-  command->add_option("--nodes", options->nodes,
-                      "CSV file of nodes, with the columns id,lat,lon,city,country");
-  command->add_option("--rtt", options->rtt,
-                      "CSV file of round-trip times, with the columns src,dst,min_rtt_ms");
-  command->add_option("--trials", options->data.trials, "Number of trials per attack and distance")
-      ->capture_default_str();
-  command
-      ->add_option("--seed", options->data.seed, "Random seed; the same seed gives the same claims")
-      ->capture_default_str();
-  command->add_option("--faults", options->data.faults, "Number of beacon operators that may lie")
-      ->capture_default_str();
-  command->add_option("--within", options->data.within_km, "Radius of the claimed area, in km")
-      ->capture_default_str();
-  command
-      ->add_option("--speed", options->speed,
-                   "One-way signal speed: fiber, light, or a number in km per ms")
-      ->capture_default_str();
-  command
-      ->add_option("--rounds", options->sockets.rounds, "Number of rounds per attack over sockets")
-      ->capture_default_str();
+  command.add_option("--nodes", options->nodes,
+                     "CSV file of nodes, with the columns id,lat,lon,city,country");
+  command.add_option("--rtt", options->rtt,
+                     "CSV file of round-trip times, with the columns src,dst,min_rtt_ms");
+  add_with_default(command, "--trials", options->data.trials,
+                   "Number of trials per attack and distance");
+  add_with_default(command, "--seed", options->data.seed,
+                   "Random seed; the same seed gives the same claims");
+  add_with_default(command, "--faults", options->data.faults,
+                   "Number of beacon operators that may lie");
+  add_with_default(command, "--within", options->data.within_km,
+                   "Radius of the claimed area, in km");
+  add_with_default(command, "--speed", options->speed,
+                   "One-way signal speed: fiber, light, or a number in km per ms");
+  add_with_default(command, "--rounds", options->sockets.rounds,
+                   "Number of rounds per attack over sockets");
   CLI::Option* data =
-      command->add_flag("--data-only", options->data_only,
-                        "Run only the attacks that use the table of round-trip times");
+      command.add_flag("--data-only", options->data_only,
+                       "Run only the attacks that use the table of round-trip times");
   command
-      ->add_flag("--sockets-only", options->sockets_only, "Run only the attacks that use sockets")
+      .add_flag("--sockets-only", options->sockets_only, "Run only the attacks that use sockets")
       ->excludes(data);
-  command->add_option("--svg", options->svg, "Write the results table to this SVG file");
-  command->footer(
+  command.add_option("--svg", options->svg, "Write the results table to this SVG file");
+  command.footer(
       "The exit status is 1 if an attack that should be stopped succeeds.\n"
       "Example: daymark simulate attacks location --svg a.svg");
-  session.on_run(*command, [options, &session] { return attack_location(*options, session); });
+  session.on_run(command, [options, &session] { return attack_location(*options, session); });
 }
 
 }  // namespace daymark::cli

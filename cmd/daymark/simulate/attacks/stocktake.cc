@@ -18,24 +18,18 @@ Exit cheat_at_stocktake(const redteam::StocktakeAttackOptions& options, const Se
 
 }  // namespace
 
-void add_redteam_stocktake(CLI::App& family, Session& session) {
+void define_simulate_attacks_stocktake(CLI::App& command, Session& session) {
   auto options = std::make_shared<redteam::StocktakeAttackOptions>();
-  CLI::App* command = family.add_subcommand(
-      "stocktake", "Test whether a stocktake (inventory audit) detects fake or misplaced GPUs");
-  command
-      ->add_option("--runs", options->runs,
+  add_with_default(command, "--runs", options->runs,
                    "Number of simulated audits; each runs every attack at different positions")
-      ->check(CLI::Range(1, 100'000))
-      ->capture_default_str();
-  command
-      ->add_option("--seed", options->seed,
-                   "Random seed; the same seed gives the same sites and attacks")
-      ->capture_default_str();
-  command->footer(
+      ->check(CLI::Range(1, 100'000));
+  add_with_default(command, "--seed", options->seed,
+                   "Random seed; the same seed gives the same sites and attacks");
+  command.footer(
       "The test uses simulated sites with the real file formats and the real verifier. The exit "
       "status is 1 if an attack that should be caught succeeds, or if an honest GPU is flagged.\n"
       "Example: daymark simulate attacks stocktake --runs 100");
-  session.on_run(*command, [options, &session]() -> Outcome<Exit> {
+  session.on_run(command, [options, &session]() -> Outcome<Exit> {
     return cheat_at_stocktake(*options, session);
   });
 }
