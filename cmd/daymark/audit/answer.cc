@@ -1,17 +1,23 @@
 // daymark audit answer.
 #include <cstdio>
 
-#include "audit/answer_bmcs.h"
+#include "audit/bmc_options.h"
 #include "audit/phrases.h"
 #include "audit/translate.h"
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
+#include "daymark/audit/bmc/bmc_report.h"
+#include "daymark/audit/bmc/errors.h"
 #include "daymark/audit/inspection/answer_report.h"
 #include "daymark/audit/inspection/answer_setup.h"
 #include "daymark/audit/inspection/chassis.h"
+#include "daymark/audit/inspection/host_answer.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/device/isolation/driver_release.h"
 #include "daymark/device/isolation/isolated_driver.h"
@@ -46,6 +52,35 @@ Exit print_to_stream(const inspection::AnswerReport& report, const Session& sess
   return is_whole && std::fflush(stdout) == 0 ? Exit::success : Exit::not_done;
 }
 
+Outcome<Exit> answer_for_bmcs(const AnswerOptions& options,
+                              const inspection::AnswerRequest& request, const Session& session) {
+  const BmcArguments& arguments = options.bmcs;
+  const std::string& out = options.out;
+  if (out == standard_stream) {
+    return refuse(errc::usage_wrong, "--out -",
+                  "With --bmcs, each server gets its own file. Give a directory.");
+  }
+  DAYMARK_TRY(const Millis timeout, bmc_timeout(arguments));
+  DAYMARK_TRY(auto bmcs, read_bmcs(arguments));
+  for (bmc::Bmc& one : bmcs) {
+    if (one.site.size() > stocktake::name_size_max || !is_safe_text(one.site))
+      return refuse(errc::bmc_list, one.host, "a site name is one line of at most 64 bytes");
+    DAYMARK_TRY(one.site, inspection::choose_site(request.challenge,
+                                                  one.site.empty() ? request.hall : one.site));
+  }
+  if (!out.empty() && !out.contains("%N")) DAYMARK_CHECK(make_folder(out));
+  const auto path_of = [&](const std::string& host) {
+    return inspection::answer_path(options.challenge, out, host);
+  };
+  SystemClock clock;
+  crypto::SystemRandom random;
+  const auto results =
+      bmc::answer_from_bmcs(request, bmcs, {arguments.ca_file, timeout, path_of}, clock, random);
+  session.print_text(bmc::to_json(results, session.language()),
+                     bmc::to_text(results, session.language()));
+  return exit_of(bmc::is_complete(results));
+}
+
 Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& session) {
   const bool is_streamed = options.out == standard_stream;
   if (is_streamed && session.json()) {
@@ -57,8 +92,7 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
       inspection::read_request(options.challenge, options.overrides, inspection::dmi_directory));
   const std::unique_ptr<Clock> clock = session.clock();
   if (!options.anyway) DAYMARK_CHECK(inspection::check_window(request.challenge, clock->now()));
-  if (!options.bmcs.list.empty())
-    return answer_for_bmcs(options.bmcs, request, options.challenge, options.out, session);
+  if (!options.bmcs.list.empty()) return answer_for_bmcs(options, request, session);
   DAYMARK_TRY(const inspection::TpmSigner signer, inspection::open_tpm_signer(options.tpm));
   const std::string directory = home_folder(options.directory);
   // An answer without the driver would report every GPU as missing.
@@ -116,7 +150,7 @@ void define_audit_answer(CLI::App& command, Session& session) {
       ->envname("DAYMARK_CHASSIS");
   command.add_flag("--anyway", options->anyway,
                    "Answer even if this machine's clock is outside the challenge's time window");
-  command.add_option("--dir", options->directory, home_help);
+  add_installation_option(command, options->directory);
   add_bmc_options(command, options->bmcs,
                   "Answer for other servers by querying their BMCs over Redfish")
       ->excludes("--host", "--tpm-key-out");

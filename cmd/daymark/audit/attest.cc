@@ -1,6 +1,7 @@
 // daymark audit attest: the program that the audit image runs.
 #include <cstdio>
 
+#include "common/commands.h"
 #include <fmt/format.h>
 
 #include "daymark/audit/inspection/errors.h"

@@ -1,15 +1,21 @@
-// daymark fleet census.
+// daymark audit census: compares the imported lists with the GPUs that the authority knows.
+#include "audit/census.h"
+
 #include <chrono>
 #include <thread>
 
 #include "common/arguments.h"
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/home.h"
+#include "common/options.h"
 
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/inventory/census/census_print.h"
 #include "daymark/inventory/census/read_custody.h"
+#include "daymark/node/installation/directory.h"
 
 namespace daymark::cli {
 
@@ -29,14 +35,6 @@ struct CensusOptions {
 
 /// Up to this number of GPUs, locations are checked by default. That takes a few seconds.
 constexpr std::size_t small_fleet_max = 256;
-
-Outcome<census::FailureRate> rate_of(const CensusOptions& options) {
-  constexpr double whole = 100;
-  if (options.yearly_percent > 0) return census::known_rate(options.yearly_percent / whole);
-  const std::string file = data_path("fleet/failures.csv");
-  DAYMARK_TRY(const std::string table, read_text(file));
-  return census::read_failure_rate(table, file);
-}
 
 Outcome<void> write_files(const CensusOptions& options, const census::Census& census,
                           Language language) {
@@ -66,7 +64,7 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
     DAYMARK_TRY(input.at, time_argument("--as-of", options.at));
   }
   DAYMARK_TRY(input.within, duration_argument("--max-age", options.within));
-  DAYMARK_TRY(input.rate, rate_of(options));
+  DAYMARK_TRY(input.rate, failure_rate_of(options.yearly_percent));
   DAYMARK_TRY(auto packed, fleet_store().read_lists());
   std::vector<census::List> lists;
   std::ranges::transform(std::exchange(packed, {}), std::back_inserter(lists), census::unpack);
@@ -95,6 +93,26 @@ Outcome<Exit> count_fleet(const CensusOptions& options, const Session& session) 
 
 }  // namespace
 
+census::FleetStore fleet_store() {
+  return census::FleetStore(installation::Directory(home_folder()).part("fleet"));
+}
+
+void add_yearly_failures_option(CLI::App& command, double& yearly_percent) {
+  command
+      .add_option(
+          "--yearly-failures", yearly_percent,
+          "Expected percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
+      ->check(CLI::Range(0.001, 100.0));
+}
+
+Outcome<census::FailureRate> failure_rate_of(double yearly_percent) {
+  constexpr double whole = 100;
+  if (yearly_percent > 0) return census::known_rate(yearly_percent / whole);
+  const std::string file = data_path("fleet/failures.csv");
+  DAYMARK_TRY(const std::string table, read_text(file));
+  return census::read_failure_rate(table, file);
+}
+
 void define_audit_census(CLI::App& command, Session& session) {
   auto options = std::make_shared<CensusOptions>();
   command.add_option("--as-of", options->at,
@@ -102,11 +120,7 @@ void define_audit_census(CLI::App& command, Session& session) {
   add_with_default(command, "--max-age", options->within,
                    "Maximum age of a GPU's latest attestation before the GPU counts as silent");
   command.add_flag("--keep", options->keep, "Save this census as the baseline for the next one");
-  command
-      .add_option(
-          "--yearly-failures", options->yearly_percent,
-          "Expected percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
-      ->check(CLI::Range(0.001, 100.0));
+  add_yearly_failures_option(command, options->yearly_percent);
   command.add_flag("--check-locations", options->locations,
                    "Use beacon measurements to find keys that are in two locations, even in a "
                    "fleet of more than 256 GPUs (checks about 100 GPUs per second)");

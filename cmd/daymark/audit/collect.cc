@@ -5,6 +5,8 @@
 #include "audit/image_options.h"
 #include "audit/phrases.h"
 #include "audit/translate.h"
+#include "common/commands.h"
+#include "common/options.h"
 
 #include "daymark/audit/inspection/image_collector.h"
 #include "daymark/base/file.h"
@@ -81,11 +83,12 @@ Outcome<Exit> collect_image_answers(const CollectAnswersOptions& options, const 
 
 void define_audit_collect(CLI::App& command, Session& session) {
   auto options = std::make_shared<CollectAnswersOptions>();
-  add_required(command, "challenge", options->challenge,
-               "Challenge file from stocktake new --audit-image, with its list and key beside it");
+  add_required(
+      command, "challenge", options->challenge,
+      "Challenge file from `daymark audit new --audit-image`, with its list and key beside it");
   add_with_default(command, "--listen", options->listen,
                    "IP address and port on which to serve HTTP");
-  command.add_flag("--allow-public", options->allow_public, "Allow an address other than loopback");
+  add_allow_public_option(command, options->allow_public);
   add_required(command, "--out", options->out, "Directory for the answers");
   command.footer(
       "Example: daymark audit collect site.challenge --listen 192.0.2.1:4470 --allow-public --out "

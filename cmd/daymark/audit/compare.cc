@@ -1,10 +1,13 @@
-// daymark audit judge: compares the answers with the inventory list.
+// daymark audit compare: compares the answers with the inventory list.
 #include <cmath>
 
 #include "audit/translate.h"
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include "locate/options.h"
+#include "verify/options.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/inventory/stocktake/compare_files.h"
@@ -17,7 +20,7 @@ namespace daymark::cli {
 
 namespace {
 
-struct JudgeArguments {
+struct CompareArguments {
   stocktake::CompareFilesOptions input;
   std::string as_of;
   std::string page;
@@ -26,7 +29,7 @@ struct JudgeArguments {
   LocateOptions location;
 };
 
-Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) {
+Outcome<Exit> compare_answers(CompareArguments arguments, const Session& session) {
   const stocktake::SamplePlan& plan = arguments.paper.sample;
   if (std::isnan(plan.confidence + plan.tolerance)) {
     return refuse(errc::usage_wrong, "--confidence, --tolerance",
@@ -60,7 +63,7 @@ Outcome<Exit> judge_stocktake(JudgeArguments arguments, const Session& session) 
   return exit_of(stocktake::passes(result));
 }
 
-void add_page_options(CLI::App& command, JudgeArguments& arguments) {
+void add_page_options(CLI::App& command, CompareArguments& arguments) {
   CLI::Option* const page = command.add_option(
       "--html", arguments.page, "Write a working paper (HTML) with totals and a sample to inspect");
   const auto add = [&](const char* name, auto& value, const char* help) {
@@ -81,50 +84,42 @@ void add_page_options(CLI::App& command, JudgeArguments& arguments) {
 }  // namespace
 
 void define_audit_compare(CLI::App& command, Session& session) {
-  auto arguments = std::make_shared<JudgeArguments>();
-  const auto add = [&](const char* name, auto& value, const char* help) {
-    return command.add_option(name, value, help);
-  };
-  add("files", arguments->input.files,
-      "One or more challenges with overlapping windows, followed by answers of hosts or clouds, "
-      "collateral, or directories of these; or a single record file")
-      ->required();
-  add("--list", arguments->input.lists,
-      "List file that stocktake new wrote (default: NAME.list beside the challenge)")
-      ->allow_extra_args(false);
-  add("--before", arguments->input.before,
+  auto arguments = std::make_shared<CompareArguments>();
+  add_required(command, "files", arguments->input.files,
+               "One or more challenges with overlapping windows, followed by answers of hosts or "
+               "clouds, collateral, or directories of these; or a single record file");
+  add_repeatable(command, "--list", arguments->input.lists,
+                 "List file from `daymark audit new` (default: NAME.list beside the challenge)");
+  command.add_option(
+      "--before", arguments->input.before,
       "Previous result (from --save-record or --json), to find GPUs that have moved");
-  add("--tpm-key", arguments->input.tpm_keys,
-      "Public key file of a TPM that you know, which lets its host's report reach L2; can be "
-      "repeated")
-      ->allow_extra_args(false);
-  add("--tpm-authorities", arguments->input.tpm_authorities,
+  add_repeatable(command, "--tpm-key", arguments->input.tpm_keys,
+                 "Public key file of a TPM that you know, which lets its host's report reach L2; "
+                 "can be repeated");
+  command.add_option(
+      "--tpm-authorities", arguments->input.tpm_authorities,
       "Certificates of the TPM makers that you trust (PEM), to check endorsement certificates");
-  add("--simulation-root", arguments->input.simulation_root,
-      "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
-  add("--ascend-root", arguments->input.ascend_root,
-      "Root certificate that you trust for Ascend quotes; without it, Ascend NPUs are only "
-      "reported");
-  add("--as-of", arguments->as_of,
-      "Time at which certificates must be valid, such as 2027-01-31T12:00:00Z (default: the end of "
-      "the window, or now if that is earlier)");
-  add("--trust", arguments->input.trust,
-      "Public key file of a beacon that you trust, or the SHA-256 of your own challenge; can be "
-      "repeated")
-      ->allow_extra_args(false);
+  add_simulation_root_option(command, arguments->input.simulation_root);
+  add_ascend_root_option(command, arguments->input.ascend_root);
+  command.add_option("--as-of", arguments->as_of,
+                     "Time at which certificates must be valid, such as 2027-01-31T12:00:00Z "
+                     "(default: the end of the window, or now if that is earlier)");
+  add_repeatable(command, "--trust", arguments->input.trust,
+                 "Public key file of a beacon that you trust, or the SHA-256 of your own "
+                 "challenge; can be repeated");
   add_country_options(command, arguments->location);
   add_page_options(command, *arguments);
-  add("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
-  add("--save-record", arguments->input.record,
-      "Also write the challenge, list and answers to one file that others can verify again; the "
-      "record of another stocktake is kept as a numbered copy");
+  command.add_option("--csv", arguments->csv, "Also write a CSV file with one row for each GPU");
+  command.add_option("--save-record", arguments->input.record,
+                     "Also write the challenge, list and answers to one file that others can "
+                     "verify again; the record of another audit is kept as a numbered copy");
   command.footer(
       "Example: daymark audit compare site.challenge *.answer --html site.html --save-record "
       "site.record\nExit status: 0 if every listed GPU signed and nothing else was found, and "
       "trusted beacons confirm any countries that you gave; otherwise 1. With the audit image, a "
       "GPU that a confirmed machine reports need not sign.");
   on_run_translated(session, command,
-                    [arguments, &session] { return judge_stocktake(*arguments, session); });
+                    [arguments, &session] { return compare_answers(*arguments, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,11 +1,13 @@
-// daymark audit compute: work that only so many chips can do in time, for those that sign
-// nothing.
+// daymark audit compute: counts GPUs that cannot sign, by timing a computation that fewer GPUs
+// could not finish as quickly.
 #include <cmath>
 
 #include "audit/phrases.h"
 #include "audit/translate.h"
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -30,7 +32,7 @@ struct ComputeOptions {
   std::string answer;
   std::string out;
   std::string model;
-  std::string catalog;
+  std::string catalog = data_path("catalog");
   std::string length = "10m";
   std::string took;
   std::string deadline;
@@ -349,26 +351,29 @@ Outcome<Exit> check_answer(const ComputeOptions& options, const Session& session
   return exit_of(checked.has_value() && (!took || compute::is_trial(task) || shown == task.chips));
 }
 
+void add_outside_option(CLI::App& command, ComputeOptions& options) {
+  command
+      .add_option("--outside", options.outside,
+                  "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
+      ->check(CLI::NonNegativeNumber);
+}
+
 }  // namespace
 
 void define_audit_compute_new(CLI::App& command, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
-  options->catalog = data_path("catalog");
   command.add_option("--gpu-model", options->model,
                      "GPU model from the catalogue, such as h20-sxm");
   add_with_default(command, "--gpus", options->chips,
                    "Number of GPUs that the host claims to have");
   add_with_default(command, "--for", options->length,
                    "How long the GPUs spend reading and hashing their memory, from 1s to 20m");
-  command
-      .add_option("--outside", options->outside,
-                  "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
-      ->check(CLI::NonNegativeNumber);
+  add_outside_option(command, *options);
   command.add_option("--free-memory", options->free_mebibytes,
                      "Free memory of each GPU, in MiB (default: 93% of the model's memory)");
   command.add_flag("--trial", options->trial,
                    "Create a small trial challenge that a CPU can answer");
-  command.add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
+  add_catalog_option(command, options->catalog);
   add_required(command, "--out", options->out, "File to write");
   command.footer(
       "Example: daymark audit compute new --gpu-model h20-sxm --gpus 8 --out site.compute");
@@ -377,7 +382,6 @@ void define_audit_compute_new(CLI::App& command, Session& session) {
 
 void define_audit_compute_answer(CLI::App& command, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
-  options->catalog = data_path("catalog");
   add_required(command, "challenge", options->task, "Challenge file from the auditor");
   command.add_option("--out", options->out, "File to write (default: CHALLENGE.answer)");
   add_repeatable(command, "--opencl-devices", options->devices,
@@ -394,21 +398,17 @@ void define_audit_compute_answer(CLI::App& command, Session& session) {
 
 void define_audit_compute_check(CLI::App& command, Session& session) {
   auto options = std::make_shared<ComputeOptions>();
-  options->catalog = data_path("catalog");
   add_required(command, "challenge", options->task, "Original challenge file");
   add_required(command, "answer", options->answer, "Answer file from the host");
   CLI::Option* took = command.add_option(
       "--took", options->took,
       "Time from sending the challenge to receiving the answer, by your clock, such as 75s");
-  command
-      .add_option("--outside", options->outside,
-                  "Memory bandwidth of the host's CPUs, in GB/s (default: 1700, or 280 per GPU)")
-      ->check(CLI::NonNegativeNumber);
-  command.add_option("--catalog", options->catalog, "Directory with the catalogue's CSV files");
+  add_outside_option(command, *options);
+  add_catalog_option(command, options->catalog);
   CLI::Option* stocktake = command.add_option(
       "--stocktake", options->stocktake,
-      "Challenge of the stocktake to write a result for; its .list file must be beside it");
-  CLI::Option* host = command.add_option("--host", options->host, "Host's name in the stocktake");
+      "Challenge of the audit to write a result for; its .list file must be beside it");
+  CLI::Option* host = command.add_option("--host", options->host, "Host's name in the audit");
   CLI::Option* out = command.add_option("--out", options->out, "Result file to write");
   stocktake->needs(took, host, out);
   host->needs(stocktake);

@@ -1,5 +1,4 @@
-// daymark dossier: answers a form, clause by clause, from a directory of evidence.
-#include "audit/dossier_phrases.h"
+// daymark audit dossier: answers a form, clause by clause, from a directory of evidence.
 #include "audit/translate.h"
 #include "common/arguments.h"
 #include "common/commands.h"
@@ -8,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/phrase.h"
 #include "daymark/dossier/evidence_directory.h"
 #include "daymark/dossier/inputs.h"
 #include "daymark/dossier/prompts.h"
@@ -17,6 +17,14 @@
 #include "daymark/inventory/stocktake/output_files.h"
 
 namespace daymark::cli {
+
+namespace dossier_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "audit/dossier_phrases.def"
+#include "common/options.h"
+#include "verify/options.h"
+#undef DAYMARK_PHRASE
+}  // namespace dossier_phrase
 
 namespace {
 
@@ -206,11 +214,8 @@ void define_audit_dossier(CLI::App& command, Session& session) {
   command.add_option(
       "--allow", options->allow,
       "List of allowed destinations, to compare with the records of outbound traffic");
-  command.add_option("--ascend-root", options->ascend_root,
-                     "Root certificate for the quotes of Ascend NPUs in stocktakes (PEM or DER)");
-  command.add_option(
-      "--simulation-root", options->simulation_root,
-      "For simulations: verify stocktakes against this root certificate (PEM), not NVIDIA's");
+  add_ascend_root_option(command, options->ascend_root);
+  add_simulation_root_option(command, options->simulation_root);
   command.add_option("--submitter", options->submitter,
                      "Name of the submitter, for the cover page");
   command.add_option("--recipient", options->recipient,

@@ -1,6 +1,7 @@
-#include "audit/egress.h"
-
+// daymark audit egress and daymark verify egress: record and verify outbound traffic.
 #include "common/arguments.h"
+#include "common/commands.h"
+#include "common/options.h"
 #include "common/signers.h"
 #include "common/stop_flag.h"
 #include <fmt/format.h>

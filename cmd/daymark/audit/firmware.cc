@@ -1,4 +1,7 @@
-#include "audit/firmware.h"
+// daymark audit firmware: finds GPUs whose signed firmware measurements differ from the others'.
+#include "common/commands.h"
+#include "common/options.h"
+#include "verify/options.h"
 
 #include "daymark/base/file.h"
 #include "daymark/inventory/firmware/comparison_print.h"
@@ -46,16 +49,14 @@ Outcome<Exit> compare_firmware(const FirmwareArguments& arguments, const Session
 void define_audit_firmware(CLI::App& command, Session& session) {
   auto arguments = std::make_shared<FirmwareArguments>();
   add_required(command, "file", arguments->files,
-               "Stocktake records and NVIDIA evidence files; a report without certificates needs "
+               "Audit records and NVIDIA evidence files; a report without certificates needs "
                "NAME.pem or chain.pem beside it");
   command.add_option("--export", arguments->export_to,
                      "New file for a list of the measurements, without serials or device "
                      "identities, to give to another party");
   command.add_option("--against", arguments->against,
                      "Also compare with the list that another party exported");
-  command.add_option(
-      "--simulation-root", arguments->simulation_root,
-      "For simulations: verify reports against this root certificate (PEM), not NVIDIA's");
+  add_simulation_root_option(command, arguments->simulation_root);
   command.footer(
       "Example: daymark audit firmware site.record --against partner.json\nExit status: 0 if all "
       "GPUs match, 1 if any differs or is undecided");

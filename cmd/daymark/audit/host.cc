@@ -2,7 +2,6 @@
 // assurance level, its exposed management functions and its driver's controls.
 #include <filesystem>
 
-#include "audit/egress.h"
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/home.h"

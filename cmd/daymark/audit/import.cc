@@ -1,7 +1,9 @@
-// daymark fleet import.
+// daymark audit import: reads inventory lists, and saves them for `daymark audit census`.
 #include <algorithm>
 #include <set>
 
+#include "audit/census.h"
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/inventory_input.h"
 #include <fmt/format.h>

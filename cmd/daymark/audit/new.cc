@@ -8,7 +8,9 @@
 #include "audit/phrases.h"
 #include "audit/translate.h"
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/inventory_input.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -222,30 +224,26 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
 
 void define_audit_new(CLI::App& command, Session& session) {
   auto options = std::make_shared<NewStocktakeOptions>();
-  const auto add = [&](const char* name, auto& value, const char* help) {
-    return command.add_option(name, value, help);
-  };
-  add("--list", options->file,
-      "Inventory file with the serials of GPUs, or with server serials and a GPU count")
-      ->required();
+  add_required(command, "--list", options->file,
+               "Inventory file with the serials of GPUs, or with server serials and a GPU count");
   add_inventory_options(command, options->inventory);
-  add("--window", options->window, "How long hosts have to answer, such as 10m or 2h")
-      ->capture_default_str();
-  add("--from", options->from,
-      "When the window opens, such as 2027-01-31T12:00:00Z (default: now)");
-  add("--title", options->title, "Title of the stocktake, shown to the hosts and in the result");
-  add("--site", options->sites,
-      "Site as NAME=LAT,LON[,KM], where KM is the greatest distance that a host's round trips may "
-      "allow (default: 500; 0 for no limit)");
-  add("--beacon", options->beacons,
-      "Beacon that measures the hosts, as KEY.pub=LAT,LON,HOST:PORT, or as NAME=HOST:PORT with "
-      "--charter");
-  add("--charter", options->charter,
-      "Charter file that contains the keys and locations of the beacons");
+  add_with_default(command, "--window", options->window,
+                   "How long hosts have to answer, such as 10m or 2h");
+  command.add_option("--from", options->from,
+                     "When the window opens, such as 2027-01-31T12:00:00Z (default: now)");
+  command.add_option("--title", options->title,
+                     "Title of the audit, shown to the hosts and in the result");
+  command.add_option("--site", options->sites,
+                     "Site as NAME=LAT,LON[,KM], where KM is the greatest distance that a host's "
+                     "round trips may allow (default: 500; 0 for no limit)");
+  command.add_option("--beacon", options->beacons,
+                     "Beacon that measures the hosts, as KEY.pub=LAT,LON,HOST:PORT, or as "
+                     "NAME=HOST:PORT with --charter");
+  command.add_option("--charter", options->charter,
+                     "Charter file that contains the keys and locations of the beacons");
   add_image_options(command, options->image);
-  add("--out", options->out,
-      "Challenge file to write; your private list is written beside it as NAME.list")
-      ->required();
+  add_required(command, "--out", options->out,
+               "Challenge file to write; your private list is written beside it as NAME.list");
   command.add_flag("--overwrite", options->replace, "Overwrite an existing challenge and list");
   command.footer(
       "Example: daymark audit new --list shipping.csv --window 10m --out site.challenge\n"

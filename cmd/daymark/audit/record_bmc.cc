@@ -1,5 +1,7 @@
 // daymark audit record-bmc: saves a BMC's resources for a bug report.
 #include "audit/bmc_options.h"
+#include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/audit/bmc/bmc_recording.h"

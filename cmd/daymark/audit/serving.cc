@@ -1,7 +1,9 @@
 // daymark audit serving: reports the versions, models and exposed endpoints of model servers.
 #include <algorithm>
 
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/audit/serving/inspect.h"

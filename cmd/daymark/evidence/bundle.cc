@@ -1,12 +1,11 @@
-// daymark evidence bundle, daymark verify bundle|tpm: evidence that a third party can verify
-// offline.
-#include "audit/egress.h"
-#include "common/arguments.h"
+// daymark evidence bundle and daymark verify bundle: one GPU's history, which a third party can
+// verify offline.
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/home.h"
-#include "gpu/attest.h"
+#include "common/options.h"
+#include "verify/options.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/bundle_collector.h"
@@ -86,19 +85,11 @@ Outcome<Exit> make(const MakeOptions& options, const Session& session) {
 
 Outcome<Exit> verify(const std::string& file, const std::string& trust, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(file, bundle::bundle_size_max));
-  std::optional<Digest> fingerprint;
-  if (!trust.empty()) {
-    DAYMARK_TRY(fingerprint, hex_argument<32>("--trust", trust));
-  }
+  DAYMARK_TRY(const std::optional<Digest> fingerprint, trust_argument(trust));
   const bundle::BundleVerdict verdict = bundle::verify_bundle(bytes, fingerprint);
   DAYMARK_TRY(const PrintedVerdict printed, print_verdict(verdict, bytes, session));
   session.print(printed.json, printed.text);
-  switch (verdict.result) {
-    case bundle::BundleResult::verified: return Exit::success;
-    case bundle::BundleResult::consistent: return Exit::not_done;
-    case bundle::BundleResult::refused: break;
-  }
-  return Exit::negative;
+  return exit_of_result(verdict.result);
 }
 
 }  // namespace
@@ -125,7 +116,7 @@ void define_verify_bundle(CLI::App& command, Session& session) {
   auto trust = std::make_shared<std::string>();
   add_required(command, "file", *file, "Bundle");
   command.add_option("--trust", *trust, "Fingerprint of the charter that you trust");
-  command.footer("Example: daymark verify bundle chip.bundle --trust 3ba5…");
+  command.footer("Example: daymark verify bundle gpu0.bundle --trust 3ba5…");
   session.on_run(command, [file, trust, &session] { return verify(*file, *trust, session); });
 }
 

@@ -1,14 +1,16 @@
-#include "evidence/fetch.h"
+// daymark evidence fetch: downloads the collateral that `verify evidence` needs.
+#include "daymark/collateral/fetch.h"
 
 #include <chrono>
 #include <thread>
 
+#include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
-#include "daymark/collateral/fetch.h"
 #include "daymark/evidence/cvm/errors.h"
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/net/url.h"

@@ -1,15 +1,12 @@
 #include "evidence/model_trust.h"
 
 #include "common/arguments.h"
+#include "common/options.h"
 
 #include "daymark/base/file.h"
 #include "daymark/evidence/input_files.h"
 
 namespace daymark::cli {
-
-void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const char* words) {
-  add_repeatable(command, "--ignore", paths, words);
-}
 
 void add_model_trust(CLI::App& command, ModelTrustOptions& options) {
   command.add_option("--signer", options.key, "The signer's public key (PEM or JWK)");
@@ -26,9 +23,9 @@ void add_model_trust(CLI::App& command, ModelTrustOptions& options) {
                      "Identity that the signer's certificate must contain (email address or URI)");
   command.add_option("--issuer", options.issuer,
                      "Issuer that must have confirmed that identity (URL)");
-  add_ignored_paths(command, options.ignored,
-                    "Path that may contain unsigned files; repeatable. Files added by git and "
-                    "Hugging Face are always ignored");
+  add_repeatable(command, "--ignore", options.ignored,
+                 "Path that may contain unsigned files; repeatable. Files added by git and "
+                 "Hugging Face are always ignored");
   command.add_option(
       "--as-of", options.as_of,
       "Check certificates at this time if the bundle has no trusted timestamp (RFC 3339)");
@@ -66,6 +63,15 @@ ModelHashing::ModelHashing(const ModelHashOptions& options) {
     if (!bar_) bar_.emplace("hashing", total);
     bar_->advance_to(done);
   };
+}
+
+void add_model_hashing(CLI::App& command, std::string& directory, ModelHashOptions& options) {
+  add_required(command, "directory", directory, "The model's directory, or a single model file");
+  command.add_option("--threads", options.threads,
+                     "Number of files to hash in parallel (default: the number of cores)");
+  command.add_option(
+      "--cache", options.cache,
+      "Cache the digests of finished files here, so that an interrupted run can resume");
 }
 
 }  // namespace daymark::cli

@@ -27,9 +27,6 @@ struct ModelTrustOptions {
 /// Adds --signer, --ca, --trust-root and the options that restrict them.
 void add_model_trust(CLI::App& command, ModelTrustOptions& options);
 
-/// --ignore, which model_signing calls --ignore-paths.
-void add_ignored_paths(CLI::App& command, std::vector<std::string>& paths, const char* words);
-
 /// Errors: errc::usage_wrong if no signer is specified, or both --signer and --ca; those of reading
 /// the files.
 [[nodiscard]] Outcome<evidence::ModelTrust> model_trust(const ModelTrustOptions& options,
@@ -39,6 +36,9 @@ struct ModelHashOptions {
   std::string cache;
   unsigned threads = 0;
 };
+
+/// Adds the argument that names the model, --threads and --cache.
+void add_model_hashing(CLI::App& command, std::string& directory, ModelHashOptions& options);
 
 /// Hashing options with a progress bar, which is shown if stderr is a terminal. The object must not
 /// be moved while it is in use.

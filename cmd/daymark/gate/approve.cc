@@ -1,12 +1,16 @@
 // daymark gate approve: lists of approved programs, with their libraries and signed models.
 
-#include "gate/model.h"
+#include "common/commands.h"
+#include "common/options.h"
+#include "evidence/model_trust.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/gate/library_list.h"
 #include "daymark/gate/list_builder.h"
+#include "daymark/gate/served_model.h"
 
 namespace daymark::cli {
 
@@ -18,6 +22,17 @@ struct ApproveOptions {
   ModelTrustOptions trust;
   std::string out;
 };
+
+Outcome<std::vector<gate::ModelEntry>> model_entries(const std::vector<std::string>& bundles,
+                                                     const evidence::ModelTrust& trust) {
+  std::vector<gate::ModelEntry> out;
+  out.reserve(bundles.size());
+  for (const std::string& bundle : bundles) {
+    DAYMARK_TRY(const std::string text, read_text(bundle, evidence::model_bundle_max));
+    DAYMARK_TRY(out.emplace_back(), about(gate::entry_of_bundle(text, trust), bundle));
+  }
+  return out;
+}
 
 Outcome<Exit> approve(const ApproveOptions& options, const Session& session) {
   gate::ListContents contents = options.contents;

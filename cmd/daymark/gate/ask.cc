@@ -1,10 +1,11 @@
 // daymark gate ask checks whether a job would be permitted. daymark gate levels shows what each
 // gate enforces.
-#include "gate/ask.h"
 
 #include <algorithm>
 
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/gate/cluster/local_host.h"

@@ -1,7 +1,9 @@
 // daymark gate hook and daymark gate cdi: check containers that use GPUs before they start.
 #include <filesystem>
 
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 #include <unistd.h>
 

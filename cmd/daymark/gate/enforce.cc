@@ -1,28 +1,45 @@
 // daymark gate enforce: runs the kernel gate, which lets only permitted jobs open GPUs.
-#include <algorithm>
-#include <functional>
+#include "gate/enforce.h"
 
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "common/commands.h"
 #include "common/home.h"
-#include "gate/enforce_dry_run.h"
-#include "gate/enforce_show.h"
+#include "common/options.h"
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "daymark/agent/last_state.h"
 #include "daymark/agent/transport.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/gate/card_transport.h"
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/gate/permits/dry_run.h"
+#include "daymark/gate/permits/emergency_opening.h"
 #include "daymark/gate/permits/enforcement_loop.h"
+#include "daymark/gate/permits/errors.h"
 #include "daymark/gate/permits/slices.h"
+#include "daymark/gate/permits/state_directory.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/signals.h"
+#include "daymark/node/health/gate_facts.h"
+#include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/opening_report.h"
 #include "daymark/os/cgroup.h"
+#include "daymark/tlog/errors.h"
 
 namespace daymark::cli {
 
@@ -218,12 +235,216 @@ Outcome<Exit> enforce_gate(const EnforceOptions& options, const Session& session
   return Exit::success;
 }
 
+using nlohmann::ordered_json;
+using permits::JobRecord;
+
+/// A path such as "/system.slice/ssh.service", or the ID if the cgroup has been removed.
+std::string path_of(kernel::GroupId group) {
+  const Outcome<std::string> folder = os::cgroup_directory(group.value);
+  if (!folder) return std::to_string(group.value);
+  return folder->substr(os::cgroup_mount().size());
+}
+
+/// The permit's expiry, rounded down to a second.
+std::string end_of(const JobRecord& job) {
+  return to_rfc3339({job.until.value - job.until.value % 1000});
+}
+
+std::string_view state_of(const JobRecord& job, UnixMillis now) {
+  if (job.stage == gate::StopStage::frozen) return "frozen";
+  if (job.until > now) return "permitted";
+  return job.until.value == 0 ? "refused" : "ended";
+}
+
+ordered_json job_json(const JobRecord& job, UnixMillis now, const Session& session) {
+  ordered_json out{{"job", job.name}, {"state", state_of(job, now)}, {"chips", job.chips}};
+  if (job.until.value != 0) out["until"] = end_of(job);
+  if (job.reason != Errc{}) out["reason"] = error_json(job.reason, session.language());
+  return out;
+}
+
+std::string job_text(const JobRecord& job, UnixMillis now, const Session& session) {
+  std::string out = fmt::format("  {}: {}", job.name, state_of(job, now));
+  const std::string pod = permits::pod_of_job(job.name, permits::RequestSources{}.pods);
+  if (!job.chips.empty()) out += fmt::format(" on {}", fmt::join(job.chips, ", "));
+  if (job.until > now) out += fmt::format(" until {}", end_of(job));
+  if (job.reason != Errc{}) out += fmt::format(": {}", sentence(job.reason, session.language()));
+  if (!pod.empty()) out += fmt::format(" (pod {})", sanitise(pod));
+  return out + "\n";
+}
+
+struct GateFacts {
+  kernel::GateSnapshot gate;
+  permits::GateState state;
+  UnixMillis now;
+};
+
+ordered_json facts_json(const GateFacts& facts, const Session& session) {
+  ordered_json permits = ordered_json::array();
+  for (const kernel::Permit& permit : facts.gate.permits) {
+    permits.push_back({{"group", path_of(permit.group)},
+                       {"left_s", static_cast<double>(permit.left.value) / 1000},
+                       {"excluded", device_texts(permit.excluded)}});
+  }
+  ordered_json jobs = ordered_json::array();
+  for (const JobRecord& job : facts.state.jobs)
+    jobs.push_back(job_json(job, facts.now, session));
+  return {{"gate", facts.gate.is_open_to_all || facts.gate.opening > Millis{0} ? "open" : "closed"},
+          {"opening_left_s", static_cast<double>(facts.gate.opening.value) / 1000},
+          {"groups", facts.gate.groups},
+          {"devices", device_texts(facts.gate.devices)},
+          {"permits", permits},
+          {"jobs", jobs}};
+}
+
+std::string facts_text(const GateFacts& facts, const Session& session) {
+  std::string out = facts.gate.is_open_to_all ? "open to all: the gate only observes\n"
+                                              : "closed: only jobs with a permit can open GPUs\n";
+  if (facts.gate.opening > Millis{0})
+    out = fmt::format("opened by root for another {}\n", to_words(facts.gate.opening));
+  out += fmt::format("devices: {}\n", fmt::join(device_texts(facts.gate.devices), ", "));
+  const std::vector<std::string>& groups = facts.gate.groups;
+  out += fmt::format("cgroups: {}\n",
+                     groups.empty() ? "none yet" : fmt::format("{}", fmt::join(groups, ", ")));
+  if (!facts.gate.permits.empty()) out += "permits:\n";
+  for (const kernel::Permit& permit : facts.gate.permits) {
+    const std::string path = path_of(permit.group);
+    if (!path.starts_with('/')) continue;
+    out += fmt::format("  {}: {} left{}{}\n", path, to_words(permit.left),
+                       permit.excluded.empty() ? "" : ", not for ",
+                       fmt::join(device_texts(permit.excluded), ", "));
+  }
+  if (!facts.state.jobs.empty()) out += "jobs:\n";
+  for (const JobRecord& job : facts.state.jobs)
+    out += job_text(job, facts.now, session);
+  out.pop_back();
+  return out;
+}
+
+/// Returns Exit::negative if no gate is loaded. Without `slices`, all cgroups are searched.
+Outcome<Exit> show_gate(const std::vector<std::string>& slices, const Session& session) {
+  Outcome<kernel::GateSnapshot> gate = kernel::view_gate({.groups = slices});
+  if (!gate && gate.error().error.code == errc::enforce_no_gate) {
+    session.print({{"gate", "none"}},
+                  std::string(sentence(errc::enforce_no_gate, session.language())));
+    return Exit::negative;
+  }
+  if (!gate) return std::unexpected(gate.error());
+  const GateFacts facts{*std::move(gate),
+                        permits::read_gate_state(installation::Directory(home_folder()))
+                            .value_or(permits::GateState{}),
+                        session.clock()->now()};
+  if (health::read_gate_facts(installation::Directory(home_folder())).is_abandoned) {
+    session.log("Warning: `gate enforce` is not running, so the list of jobs is out of date.");
+  }
+  session.print(facts_json(facts, session), facts_text(facts, session));
+  return Exit::success;
+}
+
+/// Also thaws the jobs that the gate froze. Errors: errc::permits_running if `gate enforce` is
+/// running; errc::bpf_refused, errc::enforce_group.
+Outcome<Exit> remove_gate(const std::vector<std::string>& slices, const Session& session) {
+  const installation::Directory folder(home_folder());
+  std::error_code none;
+  std::optional<tlog::FolderLock> lock;
+  if (std::filesystem::exists(folder.gate(), none)) {
+    Outcome<tlog::FolderLock> taken = tlog::FolderLock::take(folder.gate());
+    if (!taken) return refuse(errc::permits_running, folder.gate());
+    lock = *std::move(taken);
+  }
+  DAYMARK_TRY(const std::vector<std::string> groups, kernel::remove_gate({.groups = slices}));
+  thaw_jobs(groups, folder);
+  // Otherwise `status` would keep reporting the gate or its opening.
+  (void)permits::record_opening_end(folder, session.clock()->now());
+  {
+    const permits::AsOwner owner(folder.root());
+    std::filesystem::remove(folder.gate() + "/state.json", none);
+  }
+  session.print({{"gate", "none"}, {"taken_off", groups}},
+                groups.empty() ? "the gate is off; it was not attached to any cgroup"
+                               : fmt::format("the gate is off; it was removed from {}",
+                                             fmt::join(groups, ", ")));
+  return Exit::success;
+}
+
+using permits::Prediction;
+using permits::Verdict;
+
+ordered_json prediction_json(const Prediction& one, const Session& session) {
+  ordered_json processes = ordered_json::array();
+  for (const kernel::Holder& holder : one.holders) {
+    processes.push_back(
+        {{"process", holder.process}, {"user", holder.user}, {"name", holder.name}});
+  }
+  ordered_json out{{"verdict", name_of(one.verdict)},
+                   {"workload", sanitise(one.workload)},
+                   {"gpus", one.gpus},
+                   {"processes", processes},
+                   {"logged_programs", one.logged}};
+  for (const permits::GpuFile& file : one.other_gpus)
+    out["other_gpus"].push_back({{"file", file.path}, {"gpu", file.gpu}});
+  if (!one.pod.empty()) out["pod"] = sanitise(one.pod);
+  if (one.reason) out["reason"] = error_json(one.reason->error.code, session.language());
+  return out;
+}
+
+std::string prediction_text(const Prediction& one, const Session& session) {
+  std::string out = fmt::format("{:<10}{}", name_of(one.verdict),
+                                sanitise(one.pod.empty() ? one.workload : "pod " + one.pod));
+  if (!one.gpus.empty()) out += fmt::format(" on {}", fmt::join(one.gpus, ", "));
+  out += "\n";
+  const auto add_detail = [&](const std::string& text) {
+    out += fmt::format("{:<12}{}\n", "", sanitise(text));
+  };
+  if (one.reason) add_detail(describe(*one.reason, session.language()));
+  for (const kernel::Holder& holder : one.holders)
+    add_detail(fmt::format("{} (process {}) has a GPU open", holder.name, holder.process));
+  for (const permits::GpuFile& file : one.other_gpus) {
+    add_detail(fmt::format("it has {} ({}) open, which is not one of its GPUs", file.path,
+                           file.gpu.empty() ? "an unknown GPU" : file.gpu));
+  }
+  for (const std::string& program : one.logged)
+    add_detail(program + " used a GPU without a permit in the last seven days");
+  return out;
+}
+
+/// Prints what the closed gate would do. Returns Exit::negative if it would stop anything.
 Outcome<Exit> show_dry_run(const EnforceOptions& options, const Session& session) {
   DAYMARK_TRY(const GpuList gpus, read_gpu_list());
   DAYMARK_TRY(const permits::EnforcingOptions how, loop_options(options, gpus));
   DAYMARK_TRY(const permits::DryRun run,
               permits::dry_run(how, connections_to(gpus.governors), *session.clock()));
-  return print_dry_run(run, session);
+  ordered_json list = ordered_json::array();
+  std::string text;
+  for (const Prediction& one : run.predictions) {
+    list.push_back(prediction_json(one, session));
+    text += prediction_text(one, session);
+  }
+  for (const std::string& warning : run.warnings)
+    text += "warning: " + sanitise(warning) + "\n";
+  const auto frozen = std::ranges::count(run.predictions, Verdict::frozen, &Prediction::verdict);
+  const auto refused = std::ranges::count(run.predictions, Verdict::refused, &Prediction::verdict);
+  const auto confined = std::ranges::count_if(
+      run.predictions, [](const Prediction& one) { return !one.other_gpus.empty(); });
+  const bool is_harmless = frozen + refused + confined == 0;
+  if (is_harmless) {
+    text += "Nothing would be refused or frozen.";
+  } else {
+    text += fmt::format("{} would be frozen and {} would be refused.", frozen, refused);
+  }
+  if (confined > 0)
+    text += fmt::format(" {} would be permitted, but could not open other GPUs again.", confined);
+  if (refused > 0) {
+    text += R"( To allow a service or a pod, add its name to "always" in gate.json, as in )"
+            R"("exporter.service" or "monitoring/exporter-*".)";
+  }
+  session.print({{"frozen", frozen},
+                 {"refused", refused},
+                 {"confined", confined},
+                 {"workloads", list},
+                 {"warnings", run.warnings}},
+                text);
+  return exit_of(is_harmless);
 }
 
 Outcome<Exit> run_enforce(const EnforceOptions& options, const Session& session) {
@@ -234,6 +455,29 @@ Outcome<Exit> run_enforce(const EnforceOptions& options, const Session& session)
 }
 
 }  // namespace
+
+std::string calling_user() {
+  const char* const name = std::getenv("SUDO_USER");  // NOLINT(concurrency-mt-unsafe)
+  return name == nullptr || *name == '\0' ? "root" : name;
+}
+
+std::vector<std::string> device_texts(const std::vector<kernel::DeviceNumber>& devices) {
+  std::vector<std::string> out;
+  out.reserve(devices.size());
+  for (const kernel::DeviceNumber device : devices)
+    out.push_back(kernel::to_text(device));
+  return out;
+}
+
+void thaw_jobs(const std::vector<std::string>& slices, const installation::Directory& folder) {
+  const auto state = permits::read_gate_state(folder);
+  if (!state) return;
+  const auto settings = permits::read_gate_settings(folder.gate_settings());
+  permits::JobCgroupScanner groups(os::cgroup_mount(), slices,
+                                   settings.value_or(permits::PermitSettings{}));
+  permits::CgroupJobControl work;
+  permits::thaw_frozen_jobs(*state, groups.look(), work);
+}
 
 void define_gate_enforce(CLI::App& command, Session& session) {
   auto options = std::make_shared<EnforceOptions>();

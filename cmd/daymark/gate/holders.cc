@@ -1,5 +1,7 @@
 // daymark gate holders: lists the processes that have a GPU open, and their permits.
 
+#include "common/commands.h"
+#include "gate/enforce.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -16,14 +18,6 @@ struct HoldersOptions {
   std::vector<std::string> devices;
   std::vector<std::string> slices;
 };
-
-std::vector<std::string> device_names(const kernel::Holder& holder) {
-  std::vector<std::string> out;
-  out.reserve(holder.devices.size());
-  for (const kernel::DeviceNumber device : holder.devices)
-    out.push_back(kernel::to_text(device));
-  return out;
-}
 
 std::string permit_text(const std::optional<kernel::CgroupStatus>& status) {
   if (!status) return "unknown";
@@ -42,7 +36,7 @@ std::string holders_text(const kernel::HolderReport& report) {
   table.add_row({"process", "user", "permit", "name", "devices", "cgroup"});
   for (const auto& [holder, status] : report.holders) {
     table.add_row({std::to_string(holder.process), std::to_string(holder.user), permit_text(status),
-                   holder.name, fmt::format("{}", fmt::join(device_names(holder), " ")),
+                   holder.name, fmt::format("{}", fmt::join(device_texts(holder.devices), " ")),
                    holder.group});
   }
   return std::string(trim_right(table.str()));
@@ -55,7 +49,7 @@ nlohmann::ordered_json holders_json(const kernel::HolderReport& report) {
                                {"user", holder.user},
                                {"name", holder.name},
                                {"group", holder.group},
-                               {"devices", device_names(holder)},
+                               {"devices", device_texts(holder.devices)},
                                {"guarded", nullptr},
                                {"permit_s", nullptr}};
     if (status) one["guarded"] = status->is_guarded;

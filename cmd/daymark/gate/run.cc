@@ -5,33 +5,57 @@
 #include <fstream>
 
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/governor_access.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/phrases.h"
+#include "evidence/model_trust.h"
 #include "gate/job.h"
-#include "gate/mapped.h"
-#include "gate/model.h"
-#include "gate/run_gpus.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "daymark/agent/transport.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/crypto/random.h"
+#include "daymark/device/errors.h"
+#include "daymark/device/isolation/isolated_driver.h"
 #include "daymark/gate/errors.h"
 #include "daymark/gate/gate.h"
+#include "daymark/gate/gpu_selection.h"
+#include "daymark/gate/job_gpus.h"
 #include "daymark/gate/job_label.h"
 #include "daymark/gate/levels.h"
+#include "daymark/gate/mapped_watch.h"
+#include "daymark/gate/permits/permit_manager.h"
+#include "daymark/gate/read_only_view.h"
+#include "daymark/gate/served_model.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/signals.h"
 #include "daymark/node/installation/directory.h"
+#include "daymark/node/installation/gpus/gpu_list.h"
+#include "daymark/node/installation/settings.h"
 #include "daymark/os/process.h"
 
 namespace daymark::cli {
 
 namespace {
+
+struct GateModelOptions {
+  std::string folder;
+  std::string bundle;
+  ModelTrustOptions trust;
+  ModelHashOptions hashing;
+  bool is_quiet = false;  ///< Suppresses warnings.
+};
+
+struct HeldModel {
+  std::unique_ptr<gate::ServedModel> model;
+  bool is_read_only = false;  ///< For this process and its children.
+};
 
 struct RunOptions {
   gate::GateOptions gate;
@@ -39,15 +63,161 @@ struct RunOptions {
   GovernorAccess governor;
   gate::JobDescription job;
   std::uint32_t gpus = 0;  ///< It is 0 until it is given or chosen.
-  bool has_world = false;
+  bool has_job_size = false;
   bool is_rank = false;  ///< The program chooses its GPU by its local rank, so none is hidden.
   std::string log_file;
   std::string cache;
   std::optional<std::string> drain;
   bool pass_status = false;
-  GateMappedOptions mapped;
+  std::string mapped;  ///< "note", "refuse", or empty.
   GateModelOptions model;
 };
+
+void add_gate_model(CLI::App& command, GateModelOptions& options) {
+  const std::size_t before = command.get_options().size();
+  CLI::Option* const folder =
+      command.add_option("--model", options.folder,
+                         "Signed model (directory or file) to verify before the program starts. It "
+                         "must be on the approved lists that the GPU requires");
+  CLI::Option* const bundle =
+      command.add_option("--model-signature", options.bundle, "The model's signature bundle")
+          ->needs(folder);
+  folder->needs(bundle);
+  add_model_trust(command, options.trust);
+  const std::vector<CLI::Option*> all = command.get_options();
+  for (std::size_t i = before; i < all.size(); ++i)
+    all[i]->group("Signed model");
+}
+
+/// Mounts the directory read-only, or warns that it cannot, and verifies the model. Call it before
+/// other threads start.
+Outcome<HeldModel> hold_model(const GateModelOptions& options, const evidence::ModelTrust& trust,
+                              const Session& session) {
+  HeldModel out;
+  const Outcome<void> held = gate::hold_read_only(options.folder);
+  out.is_read_only = held.has_value();
+  if (!held && !options.is_quiet) session.log(describe(held.error(), session.language()));
+  const ModelHashing hashing(options.hashing);
+  DAYMARK_TRY(out.model,
+              gate::ServedModel::admit({options.folder, options.bundle}, trust, hashing.options()));
+  return out;
+}
+
+/// Warns if no argument of the command mentions the model, since the server may then serve another.
+void note_unnamed_model(const GateModelOptions& options, const std::vector<std::string>& command,
+                        const Session& session) {
+  std::error_code ignored;
+  std::string plain = std::filesystem::path(options.folder).lexically_normal().string();
+  if (plain.size() > 1 && plain.ends_with('/')) plain.pop_back();
+  const std::string whole = std::filesystem::weakly_canonical(plain, ignored).string();
+  const auto names_it = [&](const std::string& argument) {
+    return argument.find(plain) != std::string::npos || argument.find(whole) != std::string::npos;
+  };
+  if (options.is_quiet || std::ranges::any_of(command, names_it)) return;
+  session.log("none of the program's arguments mentions " + plain +
+              ", so Daymark can't tell whether it serves this model");
+}
+
+nlohmann::ordered_json model_json(const HeldModel& held) {
+  const evidence::ModelVerdict& verdict = held.model->verdict();
+  return {{"name", held.model->entry().name}, {"statement", verdict.statement},
+          {"files", verdict.files},           {"bytes", verdict.bytes},
+          {"signer", verdict.signer},         {"read_only", held.is_read_only}};
+}
+
+/// Lists each card once.
+Outcome<std::vector<gate::CandidateGpu>> installed_gpus() {
+  DAYMARK_TRY(const auto home, home_context());
+  std::vector<gate::CandidateGpu> out;
+  if (!home) return out;
+  const installation::Directory directory(home_folder());
+  DAYMARK_TRY(const std::string text, read_text(directory.settings()));
+  DAYMARK_TRY(const installation::Settings settings,
+              about(installation::parse_settings(text), directory.settings()));
+  for (const installation::ContextChip& chip : home->chips) {
+    const auto found =
+        std::ranges::find(settings.chips, chip.name, &installation::GovernedChip::name);
+    gate::CandidateGpu gpu{chip.name, chip.governor, directory.chip(chip.name)};
+    if (found != settings.chips.end() && !found->is_simulated()) {
+      if (!found->part_of.empty()) continue;
+      gpu.serial = found->serial;
+      gpu.uuid = found->uuid;
+      gpu.pci = found->pci;
+    }
+    for (const std::string& name : installation::extra_entries_of(settings.chips, chip.name))
+      gpu.other_entries.push_back(directory.socket(name));
+    out.push_back(std::move(gpu));
+  }
+  return out;
+}
+
+/// The names of the GPUs for which the service is waiting.
+std::vector<std::string> hanging_gpus() {
+  const installation::Directory directory(home_folder());
+  std::vector<std::string> out;
+  for (const gate::CandidateGpu& gpu : installed_gpus().value_or(std::vector<gate::CandidateGpu>()))
+    if (installation::read_saved_gpu(directory, gpu.name).hangs) out.push_back(gpu.name);
+  return out;
+}
+
+Outcome<governor::Status> status_at(const std::string& socket) {
+  DAYMARK_TRY(governor::OwnedStatus owned,
+              governor::Client(agent::socket_transport(socket)).status());
+  owned.status.denial_reason = {};  // It points into `owned`.
+  return owned.status;
+}
+
+/// The GPU that the user named, those of the enclosing job, or else all in the installation.
+Outcome<std::vector<gate::CandidateGpu>> named_gpus(const GovernorAccess& access,
+                                                    const std::optional<permits::JobRecord>& job) {
+  Outcome<std::vector<gate::CandidateGpu>> installed = installed_gpus();
+  if (!installed && access.socket.empty()) return installed;
+  std::vector<gate::CandidateGpu> all =
+      std::move(installed).value_or(std::vector<gate::CandidateGpu>());
+  if (access.socket.empty() && access.chip.empty()) {
+    std::vector<gate::CandidateGpu> out = all;
+    std::erase_if(out, [&](const gate::CandidateGpu& gpu) {
+      return job && !job->chips.empty() && std::ranges::count(job->chips, gpu.name) == 0;
+    });
+    if (!out.empty()) return out;
+  }
+  DAYMARK_TRY(const std::string socket, socket_of(access));
+  const auto found = std::ranges::find_if(all, [&](const gate::CandidateGpu& gpu) {
+    return gpu.socket == socket || std::ranges::count(gpu.other_entries, socket) != 0;
+  });
+  return std::vector{found == all.end() ? gate::CandidateGpu{socket, socket} : *found};
+}
+
+/// Removes the GPUs that are absent or hidden from this process.
+Outcome<std::vector<gate::CandidateGpu>> usable_gpus(std::vector<gate::CandidateGpu> gpus,
+                                                     const gate::Environment& environment) {
+  const std::string first = gpus.front().name;
+  std::erase_if(gpus, [](const gate::CandidateGpu& gpu) { return is_absent_at(gpu.socket); });
+  if (gpus.empty()) return refuse(errc::device_absent, first);
+  if (std::ranges::all_of(gpus, &std::string::empty, &gate::CandidateGpu::serial)) return gpus;
+  const std::vector<std::string> hanging = hanging_gpus();
+  std::erase_if(gpus, [&](const auto& gpu) { return std::ranges::count(hanging, gpu.name) != 0; });
+  if (gpus.empty()) return refuse(errc::device_hanging, first);
+  SystemClock clock;
+  std::stop_source stop;
+  std::vector<device::Vendor> vendors =
+      device::open_isolated_vendors(clock, {.directory = home_folder(), .stop = stop.get_token()});
+  const auto devices = gate::list_devices(vendors, {hanging.size(), [&] { stop.request_stop(); }});
+  return gate::allowed_gpus(std::move(gpus), devices, environment);
+}
+
+/// Removes the GPUs that must not decide on a job of this size, but keeps at least `count`.
+void keep_eligible(std::vector<gate::CandidateGpu>& gpus, std::uint32_t world_size,
+                   std::size_t count) {
+  std::vector<std::string> sockets(gpus.size());
+  std::ranges::transform(gpus, sockets.begin(), &gate::CandidateGpu::socket);
+  sockets = gate::eligible_governors(sockets, world_size, status_at);
+  std::ranges::stable_partition(gpus, [&](const gate::CandidateGpu& gpu) {
+    return std::ranges::count(sockets, gpu.socket) != 0;
+  });
+  // With only `count` candidates left, the job needs a limited GPU, which then gives the reason.
+  gpus.resize(std::min(gpus.size(), std::max(sockets.size(), count)));
+}
 
 /// The file is not synced, because it is a log and not evidence.
 Outcome<void> append_to_log(const std::string& file, const std::string& text) {
@@ -150,11 +320,23 @@ class GatedRun {
       DAYMARK_CHECK(
           gpus_.take(candidates, options_.gpus, job_, options_.gate.job.value_or(JobId{})));
     }
+    return options_.mapped.empty() ? Outcome<void>() : watch_mapped_code();
+  }
+
+  /// Compares the code that the job maps with the lists of approved programs.
+  Outcome<void> watch_mapped_code() {
+    gate::MappedRules rules;
+    rules.refuses = options_.mapped == "refuse";
+    rules.lists = options_.programs;
+    rules.cache = options_.cache.empty() ? "" : options_.cache + "/code.digests";
+    if (rules.refuses && rules.lists.empty()) {
+      return refuse(errc::usage_wrong, "--mapped refuse",
+                    "This mode needs a list of approved programs. Specify one with --programs.");
+    }
     const auto note_code = [this](const gate::CodeNote& what) { report(what); };
-    const std::string digests = options_.cache.empty() ? "" : options_.cache + "/code.digests";
-    DAYMARK_TRY(mapped_, mapped_watch(options_.mapped, {options_.programs, digests, note_code},
-                                      gpus_.held().front().governor));
-    if (mapped_) peers_.watches.push_back(mapped_.get());
+    DAYMARK_TRY(mapped_, gate::MappedWatch::make(std::move(rules),
+                                                 {&gpus_.held().front().governor, note_code}));
+    peers_.watches.push_back(mapped_.get());
     return {};
   }
 
@@ -165,13 +347,14 @@ class GatedRun {
     warn_about_usage(labels ? labels->append(label_) : std::unexpected(labels.error()));
     for (gate::JobGpus::Held& one : gpus_.held()) {
       if (!one.claim && one.is_shared) {
-        say(fmt::format("Too few GPUs are free, so this job shares {} and its hours with others.",
+        notify(
+            fmt::format("Too few GPUs are free, so this job shares {} and its hours with others.",
                         one.gpu.name));
         one.claim = node::GpuClaim::share(one.gpu.directory).value_or(std::nullopt);
       }
       if (one.claim) warn_about_usage(one.claim->begin(usage::job_id(label_), clock_->now()));
       if (one.gpu.serial.empty() || !one.gpu.devices.empty()) continue;
-      say(
+      notify(
           fmt::format("The job is not restricted to {}, because the GPU's library did not identify "
                       "it. The driver may be released or failing; see `daymark status`.",
                       one.gpu.name));
@@ -191,30 +374,29 @@ class GatedRun {
     } else if (stop_) {
       text += " after `gate run` was interrupted or terminated";
     }
-    if (held.model) out["model"] = to_json(held);
+    if (held.model) out["model"] = model_json(held);
     session_.print(out, text);
     return options_.pass_status ? static_cast<Exit>(status) : exit_of(status == 0);
   }
 
-  void say(const std::string& line) const {
+  void notify(const std::string& line) const {
     if (!options_.pass_status) session_.log(line);
   }
 
   void warn_about_usage(const Outcome<void>& done) const {
-    if (!done) say("The job may be missing from usage reports: " + describe(done.error()));
+    if (!done) notify("The job may be missing from usage reports: " + describe(done.error()));
   }
 
   /// The job continues if the log fails, because a full disk must not stop work.
   void log_event(const nlohmann::ordered_json& line) {
-    constexpr auto replace = nlohmann::ordered_json::error_handler_t::replace;
     const auto done = append_to_log(options_.log_file, print_json(line) + '\n');
     if (done || has_warned_about_log_.exchange(true)) return;
-    say("Events are missing from the log: " + describe(done.error()));
+    notify("Events are missing from the log: " + describe(done.error()));
   }
 
   void report(const gate::StopReason& reason) const {
-    say(fmt::format("stopping: {} The job is frozen in {} unless the GPU permits it again.",
-                    stop_text(reason, session_), options_.drain.value_or("5m")));
+    notify(fmt::format("stopping: {} The job is frozen in {} unless the GPU permits it again.",
+                       stop_text(reason, session_), options_.drain.value_or("5m")));
   }
 
   void report(const gate::GateNote& what) {
@@ -227,20 +409,27 @@ class GatedRun {
     log_event(line);
     if (what.event == gate::GateEvent::resumed) {
       is_frozen_ = false;
-      say("resumed");
+      notify("resumed");
     }
     if (what.event != gate::GateEvent::paused) return;
     is_frozen_ = true;
     const Failure why(what.reason, what.subject, what.detail);
-    say(fmt::format("{}: {} {}", gate::name_of(what.event), describe(why, session_.language()),
-                    gate::level_note(gate_kind(options_))));
+    notify(fmt::format("{}: {} {}", gate::name_of(what.event), describe(why, session_.language()),
+                       gate::level_note(gate_kind(options_))));
   }
 
   void report(const gate::CodeNote& what) {
-    nlohmann::ordered_json line = to_json(what);
-    line["time"] = to_rfc3339(clock_->now());
-    log_event(line);
-    if (options_.log_file.empty()) say(to_text(what, session_.language()));
+    const bool is_file = what.code.kind == gate::CodeKind::file;
+    const std::string digest = is_file ? to_hex(what.code.digest) : "";
+    log_event({{"event", "mapped"},
+               {"reason", entry_of(what.reason).name},
+               {"file", what.code.path},
+               {"digest", is_file ? nlohmann::ordered_json(digest) : nlohmann::ordered_json()},
+               {"process", what.code.process},
+               {"time", to_rfc3339(clock_->now())}});
+    if (!options_.log_file.empty()) return;
+    notify(fmt::format("{}: {} {}", what.code.path, sentence(what.reason, session_.language()),
+                       digest));
   }
 
   const RunOptions& options_;
@@ -260,7 +449,7 @@ class GatedRun {
 /// Each of --gpus and --job-size takes its default from the other.
 Outcome<void> choose_size(RunOptions& options, std::size_t usable) {
   std::uint32_t& world = options.gate.world_size;
-  if (!options.has_world) world = std::max(options.gpus, 1U);
+  if (!options.has_job_size) world = std::max(options.gpus, 1U);
   if (options.gpus == 0) options.gpus = std::clamp(world, 1U, static_cast<std::uint32_t>(usable));
   if (options.gpus <= std::max(world, 1U)) return {};
   return refuse(errc::usage_wrong, "--job-size",
@@ -324,7 +513,7 @@ void add_job_options(CLI::App& command, RunOptions& options) {
   command
       .add_option("--job-size", options.gate.world_size,
                   "Number of GPUs that the job uses together, on all hosts (default: --gpus, or 1)")
-      ->each([&options](const std::string&) { options.has_world = true; });
+      ->each([&options](const std::string&) { options.has_job_size = true; });
 }
 
 }  // namespace
@@ -349,7 +538,11 @@ void define_gate_run(CLI::App& command, Session& session) {
   command.add_option("--event-file", options->log_file, "Append events to this file as JSON lines");
   command.add_flag("--pass-status", options->pass_status,
                    "Exit silently with the program's own status, or with 1 if it was refused");
-  add_gate_mapped(command, options->mapped);
+  command
+      .add_option("--mapped", options->mapped,
+                  "Compare the libraries and other code that the job maps with the approved lists. "
+                  "'note' reports unapproved code, and 'refuse' freezes the job")
+      ->check(CLI::IsMember({"note", "refuse"}));
   command.add_option("--cache", options->cache,
                      "Cache the digests of model files and mapped files in this directory, so that "
                      "the next job reads only changed files");

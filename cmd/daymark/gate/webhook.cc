@@ -5,7 +5,9 @@
 #include <future>
 #include <thread>
 
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -20,22 +22,22 @@ namespace daymark::cli {
 
 namespace {
 
-struct WebhookOptions {
-  std::string listen = "127.0.0.1:8443";
-  net::TlsIdentity tls;
+/// The options that the webhook and the Kueue controller share.
+struct KubernetesOptions {
   std::string settings;
-  std::vector<std::string> self_signed;  ///< DIR and NAME
   std::string credential_file;
   kubernetes::ApiAccess api;
   bool observe = false;
 };
 
-struct KueueCommand {
+struct WebhookOptions : KubernetesOptions {
+  std::string listen = "127.0.0.1:8443";
+  net::TlsIdentity tls;
+  std::vector<std::string> self_signed;  ///< DIR and NAME
+};
+
+struct KueueCommand : KubernetesOptions {
   std::string check = "daymark";
-  std::string settings;
-  std::string credential_file;
-  kubernetes::ApiAccess api;
-  bool observe = false;
 };
 
 Outcome<kubernetes::WebhookSettings> settings_in(const std::string& file) {
@@ -133,18 +135,13 @@ Outcome<Exit> run_kueue_check(const KueueCommand& options, const Session& sessio
   return Exit::success;
 }
 
-void add_settings_option(CLI::App& command, std::string& file) {
-  command.add_option("--settings", file,
+void add_kubernetes_options(CLI::App& command, KubernetesOptions& options) {
+  kubernetes::ApiAccess& api = options.api;
+  command.add_option("--settings", options.settings,
                      "JSON file that lists additional GPU resource names and exempt namespaces");
-}
-
-void add_credential_option(CLI::App& command, std::string& file) {
   command.add_option(
-      "--credential", file,
+      "--credential", options.credential_file,
       "Credential for reading the fleet's limits from the authority (default: this machine's)");
-}
-
-void add_cluster_options(CLI::App& command, kubernetes::ApiAccess& api) {
   command.add_option(
       "--api-server", api.url,
       "URL of the Kubernetes API server, as https://HOST:PORT (default: the in-cluster address)");
@@ -159,9 +156,7 @@ void define_gate_kueue(CLI::App& command, Session& session) {
   add_with_default(command, "--admission-check", options->check, "Name of the AdmissionCheck");
   command.add_flag("--observe", options->observe,
                    "Mark every workload as ready, and only report what would be refused");
-  add_settings_option(command, options->settings);
-  add_credential_option(command, options->credential_file);
-  add_cluster_options(command, options->api);
+  add_kubernetes_options(command, *options);
   command.footer("Example: daymark gate kueue");
   session.on_run(command, [options, &session] { return run_kueue_check(*options, session); });
 }
@@ -175,9 +170,7 @@ void define_gate_webhook(CLI::App& command, Session& session) {
                      "Private key for the certificate (PEM, mode 0600)");
   command.add_flag("--observe", options->observe,
                    "Admit every workload, and only warn about what would be refused");
-  add_settings_option(command, options->settings);
-  add_credential_option(command, options->credential_file);
-  add_cluster_options(command, options->api);
+  add_kubernetes_options(command, *options);
   command
       .add_option(
           "--self-signed", options->self_signed,

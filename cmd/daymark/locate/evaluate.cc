@@ -1,7 +1,9 @@
 // daymark locate evaluate: measures how well a set of round-trip times locates its own nodes.
 #include "daymark/locate/evaluate.h"
 
-#include "common/data_files.h"
+#include "common/commands.h"
+#include "common/options.h"
+#include "locate/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"
@@ -32,11 +34,7 @@ locate::Progress progress_of(const Session& session) {
 }
 
 Outcome<Exit> evaluate_matrix(EvaluateOptions options, const Session& session) {
-  DAYMARK_TRY(const locate::DelayMatrix matrix, locate::load_matrix(options.nodes, options.rtt));
-  if (matrix.unanswered > 0) {
-    session.log(fmt::format("{}: skipped {} rows that have no measured delay", options.rtt,
-                            matrix.unanswered));
-  }
+  DAYMARK_TRY(const locate::DelayMatrix matrix, load_delays(options.nodes, options.rtt, session));
   DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
   locate::EvaluateRequest& request = options.request;
   DAYMARK_TRY(request.speed, about(locate::parse_speed(options.speed), "--speed"));
@@ -59,30 +57,25 @@ Outcome<Exit> evaluate_matrix(EvaluateOptions options, const Session& session) {
 
 void define_locate_evaluate(CLI::App& command, Session& session) {
   auto options = std::make_shared<EvaluateOptions>();
-  options->borders = data_path("borders/countries.txt");
-  add_required(command, "--nodes", options->nodes,
-               "CSV file of nodes, with the columns id,lat,lon,city,country");
-  add_required(command, "--rtt", options->rtt,
-               "CSV file of round-trip times, with the columns src,dst,min_rtt_ms");
+  add_nodes_option(command, options->nodes)->required();
+  add_rtt_option(command, options->rtt)->required();
   add_with_default(command, "--within", options->request.within_km,
                    "Radii of the circles to test, in km")
       ->delimiter(',');
   add_with_default(command, "--country", options->request.countries,
                    "Countries to test as geofences (ISO 3166 codes)")
       ->delimiter(',');
-  add_with_default(command, "--speed", options->speed,
-                   "One-way signal speed: fiber, light, or a number in km per ms");
+  add_speed_option(command, options->speed);
   add_with_default(command, "--faults", options->request.faults,
                    "Number of landmarks that may be dishonest");
-  add_with_default(command, "--landmarks", options->landmarks,
-                   "Landmarks to use: nearest:K, random:K:SEED or all");
+  add_landmarks_option(command, options->landmarks);
   add_with_default(command, "--threads", options->request.threads,
                    "Number of threads; 0 uses all cores");
   command.add_flag("--verdicts-only", options->verdicts_only,
                    "Compute only verdicts, without estimates or areas");
   command.add_flag("--suspects", options->suspects,
                    "Also list nodes whose declared location is contradicted by other nodes");
-  command.add_option("--borders", options->borders, "File of country borders");
+  add_borders_option(command, options->borders);
   command.footer(
       "Exits with status 1 if any verdict was false.\n"
       "Example: daymark locate evaluate --nodes data/rtt/cloud/nodes.csv --rtt "

@@ -1,11 +1,125 @@
-// daymark locate: the options of the command, which says where a GPU or another node is.
+// daymark locate: shows where a GPU is, or a node in a table of round-trip times.
+#include "daymark/locate/locate.h"
+
+#include <algorithm>
+
+#include "common/arguments.h"
 #include "common/commands.h"
+#include "common/data_files.h"
 #include "common/home.h"
+#include "common/options.h"
+#include "locate/fleet.h"
 #include "locate/options.h"
+#include "verify/options.h"
+#include <fmt/format.h>
+
+#include "daymark/base/errors.h"
+#include "daymark/base/file.h"
+#include "daymark/bundle/verify.h"
+#include "daymark/locate/gpu/location_text.h"
+#include "daymark/report/location_map.h"
+#include "daymark/report/map.h"
 
 namespace daymark::cli {
 
 namespace {
+
+/// Answers --nodes, --rtt and --target.
+Outcome<Exit> locate_node(const LocateOptions& options, const Session& session) {
+  DAYMARK_TRY(const locate::DelayMatrix matrix, load_delays(options.nodes, options.rtt, session));
+  DAYMARK_TRY(const locate::LocationQuery query, query_of(options));
+  if (!query.zone) return refuse(errc::usage_wrong, {}, "The zone is empty");
+  locate::LocateRequest request{
+      options.target, {*query.zone, query.speed, options.faults.value_or(0)}, {}};
+  DAYMARK_TRY(request.selection, about(locate::parse_selection(options.landmarks), "--landmarks"));
+  DAYMARK_TRY(locate::PlaceVerdict verdict, locate::locate(matrix, request));
+  const std::size_t node = matrix.nodes.find(options.target);
+  DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
+  if (options.guess) verdict.calibrated = locate::soft_estimate(matrix, borders, node);
+  if (!options.svg.empty()) {
+    const auto scene = report::scene_of(verdict, *query.zone, matrix.nodes.nodes()[node].place);
+    DAYMARK_CHECK(write_text(options.svg, report::map_svg(scene, borders)));
+  }
+  session.print_text(locate::to_json(verdict, session.language()),
+                     locate::to_text(verdict, session.language()));
+  return exit_of(verdict.verdict == geo::Verdict::inside);
+}
+
+Outcome<locate::Observation> observe_bundle_file(const LocateOptions& options,
+                                                 const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(options.bundle, bundle::bundle_size_max));
+  std::optional<Digest> trust;
+  if (!options.trust.empty()) {
+    DAYMARK_TRY(trust, hex_argument<32>("--trust", options.trust.front()));
+  }
+  const bundle::BundleVerdict verdict = bundle::verify_bundle(bytes, trust);
+  if (verdict.result == bundle::BundleResult::refused)
+    return refuse(verdict.reason, options.bundle, verdict.part);
+  if (!trust) {
+    session.log("warning: the beacons are those of the bundle's own charter " +
+                to_hex(verdict.charter) +
+                ". Pass --trust with the fingerprint of the charter that you trust.");
+  }
+  DAYMARK_TRY(locate::Observation out, locate::observe_bundle(bytes));
+  out.is_trusted = trust.has_value();
+  return out;
+}
+
+Outcome<locate::Observation> observe_one(const LocateOptions& options, locate::Speed speed,
+                                         const Session& session) {
+  if (!options.results.empty()) return observe_results(options, speed);
+  if (!options.bundle.empty()) return observe_bundle_file(options, session);
+  DAYMARK_TRY(const auto fleet, FleetReader::open(options.authority, options.charter, session));
+  return fleet.observe(options.chip);
+}
+
+Outcome<std::vector<locate::Observation>> observe_gpus(const LocateOptions& options,
+                                                       locate::Speed speed,
+                                                       const Session& session) {
+  if (!options.all) {
+    DAYMARK_TRY(locate::Observation one, observe_one(options, speed, session));
+    return std::vector{std::move(one)};
+  }
+  DAYMARK_TRY(const auto fleet, FleetReader::open(options.authority, options.charter, session));
+  return fleet.observe_all();
+}
+
+Outcome<std::vector<locate::Location>> locations_of(const LocateOptions& options,
+                                                    const locate::LocationQuery& query,
+                                                    const geo::PlaceNames& names,
+                                                    const Session& session) {
+  if (!options.records.empty()) return locate_records(options, query, names, session);
+  DAYMARK_TRY(auto observations, observe_gpus(options, query.speed, session));
+  for (locate::Observation& one : observations)
+    one.faults = options.faults.value_or(one.faults);
+  return locate::find_locations(std::move(observations), query, names);
+}
+
+/// Answers --gpu, --all, --bundle, --record and --results.
+Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session) {
+  DAYMARK_TRY(locate::LocationQuery query, query_of(options));
+  query.now = session.clock()->now();
+  const geo::PlaceNames names = shipped_place_names();
+  DAYMARK_TRY(const auto locations, locations_of(options, query, names, session));
+  if (!options.svg.empty()) {
+    DAYMARK_TRY(const geo::Borders borders, geo::load_borders(options.borders));
+    const report::MapScene scene =
+        report::scene_of_locations(locations, query, names, session.language());
+    DAYMARK_CHECK(write_text(options.svg, report::map_svg(scene, borders, session.language())));
+  }
+  const locate::LocationPrinter printer{&names, session.language(), session.clock()->now()};
+  if (!options.all && options.records.empty()) {
+    session.print(printer.json(locations.front()), printer.text(locations.front()));
+  } else if (session.json()) {
+    nlohmann::ordered_json items = nlohmann::ordered_json::array();
+    for (const locate::Location& one : locations)
+      items.push_back(printer.json(one));
+    session.print({{"items", std::move(items)}}, {});
+  } else {
+    session.print({}, printer.table(locations));
+  }
+  return exit_of(!locations.empty() && std::ranges::all_of(locations, &locate::Location::holds));
+}
 
 void add_gpu_sources(CLI::App& command, LocateOptions& options) {
   CLI::Option* chip =
@@ -25,16 +139,12 @@ void add_gpu_sources(CLI::App& command, LocateOptions& options) {
       command
           .add_option(
               "--record", options.records,
-              "Locate the GPUs of these stocktake records, offline; the newest evidence decides")
+              "Locate the GPUs of these audit records, offline; the newest evidence decides")
           ->excludes(chip, all, charter, bundle);
   add_repeatable(command, "--trust", options.trust,
                  "For --bundle, the fingerprint of the charter that you trust. For --record, the "
                  "public key file of a beacon, which can be repeated");
-  command
-      .add_option(
-          "--simulation-root", options.simulation_root,
-          "For simulations: verify records against this root certificate (PEM), not NVIDIA's")
-      ->needs(records);
+  add_simulation_root_option(command, options.simulation_root)->needs(records);
   CLI::Option* results = command
                              .add_option("--results", options.results,
                                          "Use these result files of RIPE Atlas or Globalping, or "
@@ -51,19 +161,11 @@ void add_gpu_sources(CLI::App& command, LocateOptions& options) {
 }
 
 void add_table_source(CLI::App& command, LocateOptions& options) {
-  CLI::Option* nodes =
-      command
-          .add_option("--nodes", options.nodes,
-                      "CSV file of nodes, with the columns id,lat,lon,city,country")
-          ->excludes("--gpu", "--all", "--bundle", "--results", "--record");
-  command
-      .add_option("--rtt", options.rtt,
-                  "CSV file of round-trip times, with the columns src,dst,min_rtt_ms")
-      ->needs(nodes);
+  CLI::Option* nodes = add_nodes_option(command, options.nodes)
+                           ->excludes("--gpu", "--all", "--bundle", "--results", "--record");
+  add_rtt_option(command, options.rtt)->needs(nodes);
   command.add_option("--target", options.target, "ID of the node to locate")->needs(nodes);
-  add_with_default(command, "--landmarks", options.landmarks,
-                   "Landmarks to use: nearest:K, random:K:SEED or all")
-      ->needs(nodes);
+  add_landmarks_option(command, options.landmarks)->needs(nodes);
   command
       .add_flag("--guess", options.guess,
                 "Also print a calibrated estimate of the location, which is not proof (takes "
@@ -82,15 +184,14 @@ void add_question(CLI::App& command, LocateOptions& options) {
   add_country_options(command, options);
   near->excludes("--country");
   command.get_option("--max-age")->excludes("--nodes");
-  add_with_default(command, "--speed", options.speed,
-                   "One-way signal speed: fiber, light, or a number in km per ms");
+  add_speed_option(command, options.speed);
   command.add_option(
       "--faults", options.faults,
       "Number of beacon operators or other landmarks that may be dishonest (default: the charter's "
       "for beacons, 1 network of public probes, 0 for tables)");
-  command.add_option("--svg", options.svg, "Write a map to this SVG file");
+  add_svg_option(command, options.svg, "a map");
   command.get_option("--faults")->excludes("--record");
-  command.add_option("--borders", options.borders, "File of country borders");
+  add_borders_option(command, options.borders);
 }
 
 void check_required(const LocateOptions& options) {
@@ -123,7 +224,7 @@ void define_locate(CLI::App& command, Session& session) {
       "Exits with status 1 if a location is unknown, too old or untrusted, or if the check does "
       "not hold.\n"
       "Example: daymark locate --gpu gpu0 --not-country CN --svg map.svg");
-  command.callback([options, &session, &command] {
+  command.callback([options, &command, &session] {
     if (!command.get_subcommands().empty()) return;
     check_required(*options);
     session.run(

@@ -1,4 +1,7 @@
 // daymark locate mesh: checks the beacons' declared locations against their mutual round trips.
+#include "common/commands.h"
+#include "common/options.h"
+#include "locate/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
@@ -41,7 +44,7 @@ Outcome<void> write_tables(const MeshOptions& options, const locate::DelayMatrix
   return write_text(options.rtt_out, locate::print_delays(matrix));
 }
 
-Outcome<Exit> judge_meshes(const MeshOptions& options, const Session& session) {
+Outcome<Exit> check_meshes(const MeshOptions& options, const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> encoded, read_file(options.charter, order::charter_size_max));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), options.charter));
   DAYMARK_TRY(const locate::Speed speed, about(locate::parse_speed(options.speed), "--speed"));
@@ -75,15 +78,14 @@ void define_locate_mesh(CLI::App& command, Session& session) {
   add_required(command, "files", options->files, "Measurement files published by the beacons");
   add_required(command, "--charter", options->charter,
                "Charter file that lists the beacons, their keys and their locations");
-  add_with_default(command, "--speed", options->speed,
-                   "One-way signal speed: fiber, light, or a number in km per ms");
+  add_speed_option(command, options->speed);
   command.add_option("--nodes-out", options->nodes_out, "Also write the beacons to this CSV file");
   command.add_option("--rtt-out", options->rtt_out,
                      "Also write the round-trip times to this CSV file");
   command.footer(
       "Exits with status 1 if a location is contradicted.\n"
       "Example: daymark locate mesh --charter fleet.charter b1.mesh b2.mesh b3.mesh");
-  session.on_run(command, [options, &session] { return judge_meshes(*options, session); });
+  session.on_run(command, [options, &session] { return check_meshes(*options, session); });
 }
 
 }  // namespace daymark::cli

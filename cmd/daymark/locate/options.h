@@ -1,4 +1,4 @@
-// The options of `daymark locate`, and the functions that answer its different forms.
+// The options of `daymark locate`, and those that other commands share with it.
 #pragma once
 
 #include <optional>
@@ -11,6 +11,7 @@
 #include "daymark/geo/borders.h"
 #include "daymark/geo/place_names.h"
 #include "daymark/locate/gpu/location.h"
+#include "daymark/locate/locate.h"
 
 namespace daymark::cli {
 
@@ -47,6 +48,13 @@ struct LocateOptions {
   std::string borders;
 };
 
+CLI::Option* add_nodes_option(CLI::App& command, std::string& file);
+CLI::Option* add_rtt_option(CLI::App& command, std::string& file);
+CLI::Option* add_landmarks_option(CLI::App& command, std::string& selection);
+void add_speed_option(CLI::App& command, std::string& speed);
+/// Also sets `file` to the shipped borders.
+void add_borders_option(CLI::App& command, std::string& file);
+
 /// Adds --country, --not-country and --max-age, and selects the shipped borders.
 void add_country_options(CLI::App& command, LocateOptions& options);
 
@@ -54,10 +62,11 @@ void add_country_options(CLI::App& command, LocateOptions& options);
 /// place_argument.
 [[nodiscard]] Outcome<locate::LocationQuery> query_of(const LocateOptions& options);
 
-/// --nodes, --rtt and --target.
-[[nodiscard]] Outcome<Exit> locate_node(const LocateOptions& options, const Session& session);
-/// --gpu, --all, --bundle, --record and --results.
-[[nodiscard]] Outcome<Exit> locate_gpus(const LocateOptions& options, const Session& session);
+/// Reads the files of --nodes and --rtt, and warns about rows without a measured delay.
+[[nodiscard]] Outcome<locate::DelayMatrix> load_delays(const std::string& nodes,
+                                                       const std::string& rtt,
+                                                       const Session& session);
+
 /// Verifies --record, and warns about each invalid answer.
 [[nodiscard]] Outcome<std::vector<locate::Location>> locate_records(
     const LocateOptions& options, const locate::LocationQuery& query, const geo::PlaceNames& names,

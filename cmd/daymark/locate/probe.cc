@@ -2,6 +2,8 @@
 #include <filesystem>
 
 #include "common/arguments.h"
+#include "common/commands.h"
+#include "common/options.h"
 #include "common/stop_flag.h"
 #include <fmt/ranges.h>
 

@@ -1,7 +1,9 @@
 // daymark locate reach: shows what a single round-trip time from one location proves.
 #include "daymark/locate/reach.h"
 
-#include "common/data_files.h"
+#include "common/commands.h"
+#include "common/options.h"
+#include "locate/options.h"
 
 #include "daymark/workbook/table_file.h"
 
@@ -35,13 +37,13 @@ Outcome<Exit> show_reach(const ReachOptions& options, const Session& session) {
 
 void define_locate_reach(CLI::App& command, Session& session) {
   auto options = std::make_shared<ReachOptions>();
-  options->borders = data_path("borders/countries.txt");
-  add_required(command, "--location", options->from, "LAT,LON");
+  add_required(command, "--location", options->from,
+               "Where the delays are measured from, as LAT,LON");
   add_required(command, "--ms", options->delays, "Delays in ms, separated by commas")
       ->delimiter(',');
   command.add_option("--locations", options->places,
                      "CSV file of locations to compare, with the columns id,lat,lon,city,country");
-  command.add_option("--borders", options->borders, "File of country borders");
+  add_borders_option(command, options->borders);
   command.footer(
       "Example: daymark locate reach --location 24.8104,113.5976 --ms 10,5,3 --locations "
       "data/rtt/places-shaoguan.csv");

@@ -2,7 +2,9 @@
 #include <thread>
 
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/stop_flag.h"
 #include <fmt/format.h>
 
@@ -141,8 +143,7 @@ void define_locate_respond(CLI::App& command, Session& session) {
       "Answer RIPE Atlas on this IP address, as ADDRESS[:PORT] (UDP, default port 53)");
   command.add_option("--http", options->http,
                      "Answer Globalping on this IP address, as ADDRESS[:PORT] (default port 80)");
-  command.add_flag("--allow-public", options->allow_public,
-                   "Allow listening on addresses other than loopback");
+  add_allow_public_option(command, options->allow_public);
   add_required(command, "--for", options->duration,
                "How long to answer, such as 30m (at most 24h)");
   CLI::Option* chips = command.add_option(

@@ -1,14 +1,20 @@
-// daymark simulate clock advance: moves a simulated clock, and waits until the services have caught
-// up.
+// daymark simulate clock advance: moves a simulated clock, and waits for the services to catch up.
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "simulate/clock_phrases.h"
 #include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/phrase.h"
 #include "daymark/net/clock_advance.h"
 
 namespace daymark::cli {
+
+namespace clock_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "common/options.h"
+#include "simulate/clock_phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace clock_phrase
 
 namespace {
 

@@ -2,7 +2,9 @@
 #include "daymark/model/collective/collective.h"
 
 #include "common/answer_printer.h"
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
@@ -25,7 +27,7 @@ using collective::CollectiveTime;
 using collective::SizedTime;
 
 struct CollectiveOptions {
-  std::string catalog;
+  std::string catalog = data_path("catalog");
   std::string system;
   std::uint32_t ranks = 0;
   std::string operation = "all-reduce";
@@ -143,7 +145,7 @@ Outcome<Exit> print_one(const std::string& subject, double bytes, const Collecti
   return Exit::success;
 }
 
-Outcome<Exit> run_twin_collective(const CollectiveOptions& options, const Session& session) {
+Outcome<Exit> estimate_collective(const CollectiveOptions& options, const Session& session) {
   if (options.bytes.empty() == !options.all_sizes) {
     return refuse(errc::usage_wrong, "--bytes",
                   "Give either --bytes, such as --bytes 1GiB, or --all-sizes.");
@@ -176,9 +178,8 @@ Outcome<Exit> run_twin_collective(const CollectiveOptions& options, const Sessio
 
 void define_simulate_collective(CLI::App& command, Session& session) {
   auto options = std::make_shared<CollectiveOptions>();
-  options->catalog = data_path("catalog");
   add_required(command, "--system", options->system,
-               "System or chip model, such as cm384, nvl72 or H100");
+               "System or GPU model, such as cm384, nvl72 or H100");
   command
       .add_option("--ranks", options->ranks,
                   "Number of GPUs that take part (default: all GPUs of one system)")
@@ -192,12 +193,12 @@ void define_simulate_collective(CLI::App& command, Session& session) {
       "Algorithm: ring, tree, in-switch, direct, hierarchical or automatic (the fastest)");
   command.add_flag("--all-sizes", options->all_sizes,
                    "Use sizes from 1 KiB to 16 GiB instead of --bytes");
-  command.add_option("--catalog", options->catalog, "Directory of the hardware catalogue");
-  add_svg_option(command, options->svg);
+  add_catalog_option(command, options->catalog);
+  add_svg_option(command, options->svg, "a chart of the bandwidth by size");
   command.footer(
       "Example: daymark simulate collective --system cm384 --ranks 384 --op all-reduce --bytes "
       "1GiB");
-  session.on_run(command, [options, &session] { return run_twin_collective(*options, session); });
+  session.on_run(command, [options, &session] { return estimate_collective(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,8 +1,9 @@
-// daymark conformance: runs third-party test vectors in their upstream format.
+// daymark simulate conformance: runs third-party test vectors in their upstream format.
 #include <algorithm>
 #include <array>
 
 #include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

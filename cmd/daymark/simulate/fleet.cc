@@ -4,8 +4,10 @@
 
 #include "common/answer_printer.h"
 #include "common/arguments.h"
+#include "common/commands.h"
+#include "common/options.h"
 #include "common/stop_flag.h"
-#include "simulate/timing_fleet.h"
+#include "simulate/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"

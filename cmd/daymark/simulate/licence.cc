@@ -1,8 +1,9 @@
 // daymark simulate licence: checks whether a request complies with a licence.
-#include <array>
 
 #include "common/answer_printer.h"
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include "gpu/catalog/rules.h"
 
 #include "daymark/base/errors.h"
@@ -21,7 +22,7 @@ struct LicenceOptions {
   catalog::LicenceRequest request;
   catalog::LicenceLimits limits;
   std::string chip;
-  std::string folder;
+  std::string catalog = data_path("catalog");
   std::string rules;
   std::string on;
   std::string svg;
@@ -37,10 +38,10 @@ report::BarChart limits_chart(const catalog::LicenceVerdict& verdict, const std:
   return chart;
 }
 
-Outcome<Exit> judge_licence(LicenceOptions options, const Session& session) {
+Outcome<Exit> check_licence_request(LicenceOptions options, const Session& session) {
   const std::string day_text = options.on.empty() ? to_rfc3339(session.clock()->now()) : options.on;
   DAYMARK_TRY(const std::string day, day_argument(day_text));
-  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.folder));
+  DAYMARK_TRY(const catalog::Catalog loaded, catalog::load_catalog(options.catalog));
   DAYMARK_TRY(const std::vector<catalog::ExportRule> rules, catalog::load_rules(options.rules));
   DAYMARK_TRY(options.request.chip, loaded.named_chip(options.chip));
   const catalog::LicenceVerdict verdict =
@@ -58,33 +59,23 @@ Outcome<Exit> judge_licence(LicenceOptions options, const Session& session) {
 }
 
 void add_limits(CLI::App& command, catalog::LicenceLimits& limits) {
-  struct Limit {
-    const char* name;
-    catalog::Figure* value;
-    const char* what;
+  const auto add = [&](const char* name, catalog::Figure& value, const char* help) {
+    command.add_option(name, value, help)->check(CLI::NonNegativeNumber)->group("Licence limits");
   };
-
-  const std::array<Limit, 6> all{
-      {{"--max-gpus", &limits.chips, "Maximum number of GPUs"},
-       {"--max-hours", &limits.hours, "Maximum number of hours"},
-       {"--max-operations", &limits.operations, "Maximum total operations, such as 1e24"},
-       {"--max-tpp", &limits.tpp, "Maximum total TPP (dense TOPS x bits) of all GPUs"},
-       {"--max-memory-gb", &limits.memory_gb, "Maximum total GPU memory, in GB"},
-       {"--max-link-gb-per-s", &limits.link_gb_per_s,
-        "Maximum link bandwidth per GPU, in GB/s, both directions together"}}};
-  for (const Limit& limit : all) {
-    command.add_option(limit.name, *limit.value, limit.what)
-        ->check(CLI::NonNegativeNumber)
-        ->group("Licence limits");
-  }
+  add("--max-gpus", limits.chips, "Maximum number of GPUs");
+  add("--max-hours", limits.hours, "Maximum number of hours");
+  add("--max-operations", limits.operations, "Maximum total operations, such as 1e24");
+  add("--max-tpp", limits.tpp, "Maximum total TPP (dense TOPS x bits) of all GPUs");
+  add("--max-memory-gb", limits.memory_gb, "Maximum total GPU memory, in GB");
+  add("--max-link-gb-per-s", limits.link_gb_per_s,
+      "Maximum link bandwidth per GPU, in GB/s, both directions together");
 }
 
 }  // namespace
 
 void define_simulate_licence(CLI::App& command, Session& session) {
   auto options = std::make_shared<LicenceOptions>();
-  options->folder = data_path("catalog");
-  add_required(command, "--gpu-model", options->chip, "Chip model, such as H20 or 910C");
+  add_required(command, "--gpu-model", options->chip, "GPU model, such as H20 or 910C");
   add_required(command, "--gpus", options->request.chips, "Number of GPUs requested")
       ->check(CLI::PositiveNumber);
   command.add_option("--hours", options->request.hours, "Hours that each GPU runs")
@@ -93,12 +84,12 @@ void define_simulate_licence(CLI::App& command, Session& session) {
   command.add_option("--as-of", options->on, "Date whose export rules apply (default: today)")
       ->type_name("YYYY-MM-DD");
   add_rules_option(command, options->rules);
-  command.add_option("--catalog", options->folder, "Directory of the hardware catalogue");
-  add_svg_option(command, options->svg);
+  add_catalog_option(command, options->catalog);
+  add_svg_option(command, options->svg, "a chart of how much of each limit is used");
   command.footer(std::string("Example: daymark simulate licence --gpu-model H20 --gpus 384 --hours "
                              "720 --max-gpus 512 --max-tpp 1e6 --as-of 2024-06-01\n") +
                  rules_notice);
-  session.on_run(command, [options, &session] { return judge_licence(*options, session); });
+  session.on_run(command, [options, &session] { return check_licence_request(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,8 +1,10 @@
-// daymark log bench: measures append throughput and the latency from entry to proof.
+// daymark simulate log-load: measures append throughput and the latency from entry to proof.
 #include <algorithm>
 #include <cmath>
 
 #include "common/arguments.h"
+#include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/crypto/key_file.h"

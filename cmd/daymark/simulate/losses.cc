@@ -1,12 +1,13 @@
 // daymark simulate diversion|alarms|used: detection of diverted GPUs and undeclared compute.
+#include "audit/census.h"
 #include "common/arguments.h"
 #include "common/chip_peak.h"
+#include "common/commands.h"
 #include "common/data_files.h"
-#include "simulate/timing_fleet.h"
+#include "common/options.h"
+#include "simulate/options.h"
 
-#include "daymark/base/file.h"
 #include "daymark/catalog/catalog.h"
-#include "daymark/inventory/census/failure_rate.h"
 #include "daymark/model/impact/alerts.h"
 #include "daymark/model/impact/compute_inputs.h"
 #include "daymark/model/impact/diversion.h"
@@ -15,8 +16,6 @@ namespace daymark::cli {
 
 namespace {
 
-constexpr double whole_percent = 100;
-
 struct DiversionArguments {
   impact::DiversionOptions inputs;
   FleetArguments common;
@@ -24,7 +23,7 @@ struct DiversionArguments {
   std::string within = "30d";
 };
 
-Outcome<Exit> run_twin_diversion(const DiversionArguments& options, const Session& session) {
+Outcome<Exit> estimate_diversion(const DiversionArguments& options, const Session& session) {
   impact::DiversionOptions inputs = options.inputs;
   DAYMARK_TRY(inputs.renewal, duration_argument("--renewal", options.renewal));
   DAYMARK_TRY(inputs.within, duration_argument("--detect-within", options.within));
@@ -38,15 +37,8 @@ struct AlarmArguments {
   double yearly_percent = 0;  ///< If 0, the rate in data/fleet/failures.csv is used.
 };
 
-Outcome<census::FailureRate> failure_rate_of(const AlarmArguments& options) {
-  if (options.yearly_percent > 0) return census::known_rate(options.yearly_percent / whole_percent);
-  const std::string file = data_path("fleet/failures.csv");
-  DAYMARK_TRY(const std::string table, read_text(file));
-  return census::read_failure_rate(table, file);
-}
-
-Outcome<Exit> run_twin_alarms(const AlarmArguments& options, const Session& session) {
-  DAYMARK_TRY(const census::FailureRate rate, failure_rate_of(options));
+Outcome<Exit> estimate_alarms(const AlarmArguments& options, const Session& session) {
+  DAYMARK_TRY(const census::FailureRate rate, failure_rate_of(options.yearly_percent));
   impact::AlertOptions inputs = options.inputs;
   inputs.yearly_failures = rate.yearly();
   DAYMARK_TRY(inputs.renewal, duration_argument("--renewal", options.renewal));
@@ -71,7 +63,7 @@ struct UsedArguments {
   std::string telemetry;
 };
 
-Outcome<Exit> run_twin_used(UsedArguments options, const Session& session) {
+Outcome<Exit> estimate_used(UsedArguments options, const Session& session) {
   DAYMARK_CHECK(count_chips(options.fleet, session));
   impact::ComputeBoundOptions& inputs = options.inputs;
   inputs.chips = options.fleet.chips;
@@ -116,7 +108,7 @@ void define_simulate_diversion(CLI::App& command, Session& session) {
   command.footer(
       "Examples: daymark simulate diversion --gpus 384 --diverted 1\n"
       "          daymark simulate diversion --detection 0.6 --challenged 0.1 --renewal 24h");
-  session.on_run(command, [options, &session] { return run_twin_diversion(*options, session); });
+  session.on_run(command, [options, &session] { return estimate_diversion(*options, session); });
 }
 
 void define_simulate_alarms(CLI::App& command, Session& session) {
@@ -127,23 +119,20 @@ void define_simulate_alarms(CLI::App& command, Session& session) {
   add_with_default(command, "--loss", inputs.loss, "Fraction of check-ins that fail");
   add_with_default(command, "--misses", inputs.misses,
                    "Consecutive missed check-ins that trigger an alert");
-  command
-      .add_option("--yearly-failures", options->yearly_percent,
-                  "Percentage of GPUs that fail per year (default: from data/fleet/failures.csv)")
-      ->check(CLI::Range(0.001, whole_percent));
+  add_yearly_failures_option(command, options->yearly_percent);
   add_with_default(command, "--diversions", inputs.yearly_diversions,
                    "Number of GPUs diverted per year");
   add_drawing_options(command, options->common.drawing);
   command.footer(
       "Example: daymark simulate alarms --renewal 1h --loss 0.01 --misses 3 --diversions 10");
-  session.on_run(command, [options, &session] { return run_twin_alarms(*options, session); });
+  session.on_run(command, [options, &session] { return estimate_alarms(*options, session); });
 }
 
 void define_simulate_used(CLI::App& command, Session& session) {
   auto options = std::make_shared<UsedArguments>();
   impact::ComputeBoundOptions& inputs = options->inputs;
   add_fleet_options(command, options->fleet);
-  add_with_default(command, "--gpu-model", options->chip, "Chip model from the catalogue");
+  add_with_default(command, "--gpu-model", options->chip, "GPU model from the catalogue");
   add_with_default(command, "--precision", options->precision, "Number format of the computation")
       ->check(CLI::IsMember({"bf16", "fp8", "int8"}));
   CLI::Option* const time =
@@ -163,7 +152,7 @@ void define_simulate_used(CLI::App& command, Session& session) {
       "The exit status is 1 if the declaration is more than was possible, or less than telemetry "
       "counted.\n"
       "Example: daymark simulate used --gpu-model h20-sxm --gpus 384 --time 30d --declared 1e23");
-  session.on_run(command, [options, &session] { return run_twin_used(*options, session); });
+  session.on_run(command, [options, &session] { return estimate_used(*options, session); });
 }
 
 }  // namespace daymark::cli

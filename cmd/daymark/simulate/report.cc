@@ -1,5 +1,6 @@
-// daymark report: renders the story file of a simulation as an HTML page.
+// daymark simulate report: renders the story file of a simulation as an HTML page.
 #include "common/commands.h"
+#include "common/options.h"
 
 #include "daymark/base/file.h"
 #include "daymark/report/html.h"

@@ -1,15 +1,12 @@
-#include "simulate/supernode.h"
-
+// daymark simulate supernode: simulates a supernode in one process.
 #include <csignal>
 #include <filesystem>
 #include <stop_token>
 
-#include "common/arguments.h"
-#include "simulate/supernode_phrases.h"
 #include <fmt/format.h>
 
-#include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/shell.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
@@ -17,13 +14,27 @@
 #include "daymark/net/signals.h"
 #include "daymark/sim/supernode/errors.h"
 #include "daymark/sim/supernode/output_directory.h"
-#include "daymark/sim/supernode/proof_verifier.h"
 
 namespace daymark::cli {
+
+namespace demo_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "common/commands.h"
+#include "common/options.h"
+#include "simulate/supernode_phrases.def"
+
+#include "daymark/sim/supernode/machine.h"
+#undef DAYMARK_PHRASE
+}  // namespace demo_phrase
 
 namespace {
 
 using nlohmann::ordered_json;
+
+struct SupernodeOptions {
+  std::size_t nodes = supernode::cloud_matrix_nodes;
+  std::string out = "supernode";
+};
 
 std::string day_of(UnixMillis time) {
   return to_rfc3339(time).substr(0, std::string_view("2027-03-01").size());
@@ -77,25 +88,7 @@ Outcome<Exit> print_result(const supernode::ScenarioResult& result, const std::s
   return Exit::success;
 }
 
-Outcome<Exit> verify_machine(const std::string& file, const std::string& trust,
-                             const Session& session) {
-  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(file, supernode::proof_size_max));
-  std::optional<Digest> fingerprint;
-  if (!trust.empty()) {
-    DAYMARK_TRY(fingerprint, hex_argument<32>("--trust", trust));
-  }
-  const supernode::ProofVerdict verdict = supernode::judge_proof(bytes, fingerprint);
-  session.print_text(to_json(verdict, session.language()), to_text(verdict, session.language()));
-  switch (verdict.result) {
-    case bundle::BundleResult::verified: return Exit::success;
-    case bundle::BundleResult::consistent: return Exit::not_done;
-    case bundle::BundleResult::refused: break;
-  }
-  return Exit::negative;
-}
-
-}  // namespace
-
+/// Prints each step as it finishes, then writes the report and the proof.
 Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& session) {
   std::stop_source stop;
   const net::StopSignals signals([&] { stop.request_stop(); });
@@ -122,14 +115,16 @@ Outcome<Exit> run_supernode(const SupernodeOptions& options, const Session& sess
   return print_result(result, options.out, session);
 }
 
-void define_verify_supernode(CLI::App& command, Session& session) {
-  auto file = std::make_shared<std::string>();
-  auto trust = std::make_shared<std::string>();
-  add_required(command, "file", *file, "Proof file written by `daymark simulate supernode`");
-  command.add_option("--trust", *trust, "Fingerprint of the charter that you trust");
-  command.footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
-  session.on_run(command,
-                 [file, trust, &session] { return verify_machine(*file, *trust, session); });
+}  // namespace
+
+void define_simulate_supernode(CLI::App& command, Session& session) {
+  auto options = std::make_shared<SupernodeOptions>();
+  command.add_flag("--supernode")->group("");  // It has no effect, but released scripts pass it.
+  add_with_default(command, "--hosts", options->nodes, "Number of hosts, each with eight GPUs")
+      ->check(CLI::Range(std::size_t{2}, supernode::cloud_matrix_nodes));
+  add_with_default(command, "--out", options->out, "Directory for the report and the proof");
+  command.footer("Example: daymark simulate supernode --out supernode");
+  session.on_run(command, [options, &session] { return run_supernode(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,153 +1,103 @@
-// daymark simulate load|recovery|stop|grace: estimates for licence renewals and outages.
+// daymark simulate timing: calculates when GPUs stop without new licences, and the risk that an
+// outage stops them.
 #include "common/arguments.h"
-#include "simulate/timing_fleet.h"
+#include "common/commands.h"
+#include "common/options.h"
+#include "simulate/options.h"
+#include <fmt/format.h>
 
-#include "daymark/model/impact/grace.h"
-#include "daymark/model/impact/load.h"
-#include "daymark/model/impact/outage.h"
-#include "daymark/model/impact/recovery.h"
+#include "daymark/base/file.h"
+#include "daymark/order/lapse.h"
+#include "daymark/report/timing_chart.h"
 
 namespace daymark::cli {
 
 namespace {
 
-struct LoadArguments {
-  impact::LoadOptions inputs;
-  FleetArguments common;
-  std::string renewal = "6h";
-  std::string issue_every = "1h";
-};
-
-Outcome<Exit> run_twin_load(const LoadArguments& options, const Session& session) {
-  impact::LoadOptions inputs = options.inputs;
-  DAYMARK_TRY(inputs.renewal, duration_argument("--renewal", options.renewal));
-  DAYMARK_TRY(inputs.issue_every, duration_argument("--issue-every", options.issue_every));
-  return print_fleet_estimate(impact::load_answer, inputs, options.common, session);
-}
-
-struct RecoveryArguments {
-  impact::RecoveryOptions inputs;
-  FleetArguments common;
+struct TimingOptions {
   TimingTexts timing;
-  std::string outage = "12h";
-};
-
-Outcome<Exit> run_twin_recovery(const RecoveryArguments& options, const Session& session) {
-  impact::RecoveryOptions inputs = options.inputs;
-  DAYMARK_TRY(inputs.timing, timing_of(options.timing));
-  DAYMARK_TRY(inputs.outage, duration_argument("--outage", options.outage));
-  return print_fleet_estimate(impact::recovery_answer, inputs, options.common, session);
-}
-
-struct StopArguments {
-  impact::StopOptions inputs;
-  FleetArguments common;
-  TimingTexts timing;
-};
-
-Outcome<Exit> run_twin_stop(const StopArguments& options, const Session& session) {
-  impact::StopOptions inputs = options.inputs;
-  DAYMARK_TRY(inputs.timing, timing_of(options.timing));
-  return print_fleet_estimate(impact::stop_answer, inputs, options.common, session);
-}
-
-struct GraceArguments {
-  impact::GraceOptions inputs;
-  impact::Quorum quorum;
-  TimingTexts timing;
-  DrawingOptions drawing;
   std::string outage = "1h";
-  std::string away = "8h";
-  bool by_signers = false;
+  double availability = 0.9999;
+  double risk = 1e-9;
+  std::string svg_file;
 };
 
-Outcome<Exit> run_twin_grace(GraceArguments options, const Session& session) {
-  impact::GraceOptions& inputs = options.inputs;
-  inputs.seed = options.drawing.seed;
-  DAYMARK_TRY(inputs.timing, timing_of(options.timing));
-  DAYMARK_TRY(inputs.outages.mean, duration_argument("--outage", options.outage));
-  DAYMARK_TRY(options.quorum.away, duration_argument("--away", options.away));
-  if (options.by_signers) inputs.quorum = options.quorum;
-  return print_answer(impact::grace_answer(inputs), options.drawing.svg, session);
+struct TimingAnswer {
+  order::LapseTimes times;
+  order::LapseRisk risk;
+  Millis slack_wanted;
+};
+
+Outcome<TimingAnswer> calculate_timing(const TimingOptions& options) {
+  DAYMARK_TRY(const order::RenewalTiming timing, timing_of(options.timing));
+  order::Outages outages{options.availability, {}};
+  DAYMARK_TRY(outages.mean, duration_argument("--outage", options.outage));
+  TimingAnswer out;
+  DAYMARK_TRY(out.times, about(order::lapse_times(timing), "simulate timing"));
+  DAYMARK_TRY(out.risk, about(order::lapse_risk(timing, outages), "simulate timing"));
+  DAYMARK_TRY(out.slack_wanted, about(order::slack_for(outages, options.risk), "simulate timing"));
+  return out;
 }
 
-void add_signer_options(CLI::App& command, GraceArguments& options) {
-  CLI::Option* const signers = command.add_option(
-      "--signers", options.quorum.signers,
-      "Derive the outages from this many signers, each unavailable independently");
-  signers->each([&options](const std::string&) { options.by_signers = true; });
-  add_with_default(command, "--needed", options.quorum.needed, "Signatures required per batch")
-      ->needs(signers);
-  add_with_default(command, "--signer-availability", options.quorum.availability,
-                   "Fraction of the time that each signer is available")
-      ->needs(signers);
-  add_with_default(command, "--away", options.away, "Average length of a signer's absence")
-      ->needs(signers);
+double in_hours(Millis span) {
+  constexpr double millis_per_hour = 3'600'000;
+  return static_cast<double>(span.value) / millis_per_hour;
+}
+
+nlohmann::ordered_json timing_json(const TimingOptions& options, const TimingAnswer& answer) {
+  const nlohmann::ordered_json lapse{{"worst_phase", answer.risk.first_chip},
+                                     {"random_phase", answer.risk.any_chip}};
+  return {{"first_stop_h", in_hours(answer.times.first)},
+          {"median_stop_h", in_hours(answer.times.median)},
+          {"last_stop_h", in_hours(answer.times.last)},
+          {"slack_h", in_hours(answer.times.first)},
+          {"lapse_per_year", lapse},
+          {"risk_wanted", options.risk},
+          {"slack_wanted_h", in_hours(answer.slack_wanted)}};
+}
+
+std::string timing_text(const TimingOptions& options, const TimingAnswer& answer) {
+  const bool enough = answer.times.first >= answer.slack_wanted;
+  return fmt::format(
+      "If no more licences are issued, the first GPU stops after {:.1f} h, half have stopped after "
+      "{:.1f} h, and the last stops after {:.1f} h.\n"
+      "Every GPU survives an outage of {:.1f} h (the slack). A GPU whose licence is deliberately "
+      "not renewed also keeps running that long.\n"
+      "With availability {} and a mean outage of {}, the probability that a compliant GPU lapses "
+      "within a year is\n"
+      "  {:.2g} (at a random point in its renewal cycle) or {:.2g} (at the worst point). All GPUs "
+      "lapse together, so do not multiply this by their number.\n"
+      "For a yearly risk of {:.2g}, the slack must be {:.1f} h. The current slack is {}.\n",
+      in_hours(answer.times.first), in_hours(answer.times.median), in_hours(answer.times.last),
+      in_hours(answer.times.first), options.availability, options.outage, answer.risk.any_chip,
+      answer.risk.first_chip, options.risk, in_hours(answer.slack_wanted),
+      enough ? "enough" : "too short");
+}
+
+Outcome<Exit> timing(const TimingOptions& options, const Session& session) {
+  DAYMARK_TRY(const TimingAnswer answer, calculate_timing(options));
+  if (!options.svg_file.empty()) {
+    const std::string picture = report::timing_chart(answer.times);
+    DAYMARK_CHECK(write_text(options.svg_file, picture));
+  }
+  session.print(timing_json(options, answer), timing_text(options, answer));
+  return Exit::success;
 }
 
 }  // namespace
 
-void define_simulate_load(CLI::App& command, Session& session) {
-  auto options = std::make_shared<LoadArguments>();
-  impact::LoadOptions& inputs = options->inputs;
-  add_fleet_options(command, options->common.fleet);
-  add_with_default(command, "--renewal", options->renewal,
-                   "Time between licence renewals of a GPU");
-  add_with_default(command, "--issue-every", options->issue_every, "Time between licence batches");
-  add_with_default(command, "--signers", inputs.signers, "Signatures required per batch");
-  add_with_default(command, "--capacity", inputs.capacity_per_s,
-                   "Renewals per second that the authority can serve");
-  add_with_default(command, "--beacons-per-renewal", inputs.landmarks,
-                   "Beacons that a GPU contacts per renewal");
-  add_with_default(command, "--packets", inputs.probes, "Packets sent to each beacon");
-  add_drawing_options(command, options->common.drawing);
-  command.footer("Example: daymark simulate load --gpus 1500000 --renewal 24h");
-  session.on_run(command, [options, &session] { return run_twin_load(*options, session); });
-}
-
-void define_simulate_recovery(CLI::App& command, Session& session) {
-  auto options = std::make_shared<RecoveryArguments>();
-  add_fleet_options(command, options->common.fleet);
-  add_with_default(command, "--outage", options->outage, "Length of the outage");
-  add_with_default(command, "--capacity", options->inputs.capacity_per_s,
-                   "Renewals per second that the authority can serve");
+void define_simulate_timing(CLI::App& command, Session& session) {
+  auto options = std::make_shared<TimingOptions>();
   add_timing_options(command, options->timing);
-  add_drawing_options(command, options->common.drawing);
+  add_with_default(command, "--availability", options->availability,
+                   "Fraction of the time in which licences can be issued (0 to 1)");
+  add_with_default(command, "--outage", options->outage, "Mean duration of an outage");
+  add_with_default(command, "--risk", options->risk, "Acceptable probability of a lapse per year");
+  add_svg_option(command, options->svg_file, "a chart of the share of GPUs still running");
   command.footer(
-      "Example: daymark simulate recovery --gpus 1500000 --renewal 24h --outage 12h --capacity "
-      "100");
-  session.on_run(command, [options, &session] { return run_twin_recovery(*options, session); });
-}
-
-void define_simulate_stop(CLI::App& command, Session& session) {
-  auto options = std::make_shared<StopArguments>();
-  add_fleet_options(command, options->common.fleet);
-  add_timing_options(command, options->timing);
-  add_with_default(command, "--powered", options->inputs.powered,
-                   "Fraction of the time that GPUs are powered on");
-  add_drawing_options(command, options->common.drawing);
-  command.footer(
-      "Example: daymark simulate stop --renewal 6h --validity 24h --grace 48h --svg stop.svg");
-  session.on_run(command, [options, &session] { return run_twin_stop(*options, session); });
-}
-
-void define_simulate_grace(CLI::App& command, Session& session) {
-  auto options = std::make_shared<GraceArguments>();
-  impact::GraceOptions& inputs = options->inputs;
-  add_timing_options(command, options->timing);
-  add_with_default(command, "--availability", inputs.outages.availability,
-                   "Fraction of the time that licences can be issued");
-  add_with_default(command, "--outage", options->outage, "Mean length of an outage");
-  add_with_default(command, "--risk", inputs.risk,
-                   "Acceptable probability per year that a licence lapses");
-  add_with_default(command, "--loss", inputs.loss,
-                   "Fraction of a GPU's renewal attempts that fail");
-  add_signer_options(command, *options);
-  add_drawing_options(command, options->drawing);
-  command.footer(
-      "Examples: daymark simulate grace --availability 0.99 --outage 8h\n"
-      "          daymark simulate grace --signers 5 --needed 3 --signer-availability 0.99");
-  session.on_run(command, [options, &session] { return run_twin_grace(*options, session); });
+      "Example: daymark simulate timing --renewal 6h --validity 24h --grace 48h --availability "
+      "0.9999 --outage 1h");
+  session.on_run(command, [options, &session] { return timing(*options, session); });
 }
 
 }  // namespace daymark::cli

@@ -1,7 +1,9 @@
 // daymark usage classify and learn: classifies workloads and trains the classifier.
 #include "daymark/usage/workload/classify.h"
 
+#include "common/commands.h"
 #include "common/data_files.h"
+#include "common/options.h"
 #include "usage/telemetry_options.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -16,7 +18,7 @@ namespace {
 
 struct ClassifyOptions {
   std::string file;
-  std::string model;
+  std::string model = data_path("workload/model.json");
   TelemetryArguments telemetry;
 };
 
@@ -67,7 +69,6 @@ Outcome<Exit> learn(const LearnOptions& options, const Session& session) {
 
 void define_usage_classify(CLI::App& command, Session& session) {
   auto options = std::make_shared<ClassifyOptions>();
-  options->model = data_path("workload/model.json");
   add_required(command, "file", options->file,
                "Telemetry file, in any format that `daymark usage telemetry` reads");
   command

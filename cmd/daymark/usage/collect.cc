@@ -1,6 +1,7 @@
 // daymark usage collect: turns the collection of usage on or off for the whole fleet.
 #include <filesystem>
 
+#include "common/commands.h"
 #include "common/home.h"
 #include "common/signers.h"
 #include "usage/phrases.h"

@@ -4,7 +4,9 @@
 
 #include "common/arguments.h"
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "usage/phrases.h"
 #include "usage/records.h"
 #include "usage/report.h"

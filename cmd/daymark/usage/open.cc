@@ -1,4 +1,6 @@
 // daymark usage open: shows chosen usage records with their proof.
+#include "common/commands.h"
+#include "common/options.h"
 #include "usage/records.h"
 #include <fmt/format.h>
 

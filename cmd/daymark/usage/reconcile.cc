@@ -3,7 +3,9 @@
 
 #include "common/arguments.h"
 #include "common/authority_access.h"
+#include "common/commands.h"
 #include "common/home.h"
+#include "common/options.h"
 #include "common/time_zone_option.h"
 #include "usage/records.h"
 

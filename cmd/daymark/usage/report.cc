@@ -1,7 +1,10 @@
+// daymark usage report and export: the GPU usage of this machine.
 #include "usage/report.h"
 
 #include <algorithm>
 
+#include "common/commands.h"
+#include "common/options.h"
 #include "usage/records.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -26,7 +29,7 @@ struct ReportOptions {
   std::string proof;
 };
 
-usage::StatementOptions asked_by(const StatementShape& shape) {
+usage::StatementOptions statement_options_of(const StatementShape& shape) {
   usage::StatementOptions out;
   for (const usage::StatementColumn& column : usage::statement_columns())
     out.*column.asked = std::ranges::find(shape.by, column.name) != shape.by.end();
@@ -88,7 +91,7 @@ Outcome<Exit> export_usage(ReportOptions options, const Session& session) {
   DAYMARK_TRY(const usage::CollectedUsage home, home_usage(options.labels, month));
   log_label_input(options.labels, home, session);
   options.shape.by = column_names(options.shape);
-  DAYMARK_CHECK(write_proof(options.proof, home, asked_by(options.shape), session));
+  DAYMARK_CHECK(write_proof(options.proof, home, statement_options_of(options.shape), session));
   session.print(
       {{"file", options.proof}, {"month", options.shape.month}},
       fmt::format("Wrote {}. It contains the names of jobs, programs, users and accounts. "
@@ -128,10 +131,10 @@ void add_shape_options(CLI::App& command, StatementShape& shape) {
   command.add_option("--html", shape.html, "Also write the report to this HTML file, with charts");
 }
 
-Outcome<usage::Statement> shaped_statement(const StatementShape& shape, const Stater& state,
-                                           Language language) {
+Outcome<usage::Statement> shaped_statement(const StatementShape& shape,
+                                           const StatementBuilder& state, Language language) {
   DAYMARK_CHECK(month_argument(shape.month));
-  DAYMARK_TRY(usage::Statement out, state(asked_by(shape)));
+  DAYMARK_TRY(usage::Statement out, state(statement_options_of(shape)));
   if (!shape.csv.empty()) {
     DAYMARK_CHECK(write_text(
         shape.csv, shape.notes.empty() ? usage::to_csv(out) : usage::to_csv(out, shape.notes)));

@@ -1,4 +1,4 @@
-// daymark usage report and export: the GPU usage of an installation.
+// The options and output files of a usage report, which `usage fleet` and `verify usage` also use.
 #pragma once
 
 #include <functional>
@@ -28,11 +28,12 @@ void add_shape_options(CLI::App& command, StatementShape& shape);
 [[nodiscard]] Outcome<void> check_report_columns(const StatementShape& shape);
 
 /// Builds a statement of the same records with the given options.
-using Stater = std::function<Result<usage::Statement>(const usage::StatementOptions&)>;
+using StatementBuilder = std::function<Result<usage::Statement>(const usage::StatementOptions&)>;
 
 /// Builds the statement and writes the requested CSV and HTML files. Errors: errc::usage_wrong for
 /// an invalid month, errc::file_not_written, and those of `state`.
 [[nodiscard]] Outcome<usage::Statement> shaped_statement(const StatementShape& shape,
-                                                         const Stater& state, Language language);
+                                                         const StatementBuilder& state,
+                                                         Language language);
 
 }  // namespace daymark::cli

@@ -3,8 +3,10 @@
 
 #include <filesystem>
 
+#include "common/commands.h"
 #include "common/home.h"
-#include "usage/period_options.h"
+#include "common/options.h"
+#include "common/time_zone_option.h"
 #include "usage/phrases.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -20,10 +22,59 @@
 #include "daymark/node/installation/directory.h"
 #include "daymark/report/statement_page.h"
 #include "daymark/usage/billing/collection.h"
+#include "daymark/usage/billing/period.h"
 
 namespace daymark::cli {
 
 namespace {
+
+/// The days and the time zone of a statement.
+struct PeriodOptions {
+  std::string month;
+  std::string from;
+  std::string to;
+  std::string zone = "UTC";
+
+  /// Such as "2027-03" or "2027-03-01-to-2027-03-15".
+  [[nodiscard]] std::string name() const { return month.empty() ? from + "-to-" + to : month; }
+};
+
+Outcome<billing::Day> day_argument(const char* option, const std::string& text) {
+  const std::optional<billing::DateRange> dates = billing::dates_named(text);
+  if (dates && dates->first == dates->last) return dates->first;
+  return refuse(errc::usage_wrong, option, "Expected a date such as 2027-03-15, not " + text);
+}
+
+Outcome<billing::DateRange> dates_of(const PeriodOptions& options) {
+  if (!options.month.empty()) {
+    const std::optional<billing::DateRange> dates = billing::dates_named(options.month);
+    if (dates && dates->first != dates->last) return *dates;
+    return refuse(errc::usage_wrong, "--month",
+                  "Expected a month such as 2027-03, not " + options.month);
+  }
+  if (options.from.empty())
+    return refuse(errc::usage_wrong, "--month", "Give a month, or --from and --to.");
+  billing::DateRange out;
+  DAYMARK_TRY(out.first, day_argument("--from", options.from));
+  DAYMARK_TRY(out.last, day_argument("--to", options.to));
+  if (out.last < out.first)
+    return refuse(errc::usage_wrong, "--to", "The last day is before the first.");
+  if (out.last - out.first >= billing::Day{billing::period_days_max})
+    return refuse(errc::usage_wrong, "--to", "A statement covers at most 366 days.");
+  return out;
+}
+
+/// This sets the time zone of the whole process. Errors: errc::usage_wrong.
+Outcome<billing::Period> period_argument(const PeriodOptions& options) {
+  const std::string& zone = options.zone;
+  DAYMARK_TRY(const billing::DateRange dates, dates_of(options));
+  DAYMARK_TRY(const ZoneOffset offset, time_zone_argument(zone.empty() ? "UTC" : zone));
+  billing::Period out =
+      billing::period_of(dates, equals_ignore_case(zone, "UTC") ? "UTC" : zone, offset);
+  if (billing::parse_period(print_period(out))) return out;
+  return refuse(errc::usage_wrong, options.name(),
+                "Daymark cannot make a statement for these days in this time zone.");
+}
 
 struct WriteStatementOptions {
   PeriodOptions period;
@@ -107,7 +158,7 @@ Outcome<std::vector<std::string>> write_statement_files(
 Outcome<client::StatementOrder> statement_order(const WriteStatementOptions& options,
                                                 const std::optional<billing::PriceList>& prices) {
   client::StatementOrder out;
-  DAYMARK_TRY(out.period, options.period.parse());
+  DAYMARK_TRY(out.period, period_argument(options.period));
   const std::optional<std::string>& account = out.account = options.account;
   if (account &&
       (account->empty() || account->size() > billing::label_text_max || !is_safe_text(*account)))
@@ -122,7 +173,7 @@ Outcome<client::StatementOrder> statement_order(const WriteStatementOptions& opt
   return out;
 }
 
-Failure naming_operator(Failure failure, Language language) {
+Failure explain_role_denied(Failure failure, Language language) {
   if (failure.detail.contains(sentence(errc::authority_role_denied)))
     failure.detail = usage_phrase::statement_needs_operator.format(language);
   return failure;
@@ -137,7 +188,7 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
   DAYMARK_TRY(const authority::AuthorityClient server, client_of(options.authority));
   DAYMARK_TRY(billing::HostProofs proofs, read_host_proofs(options.included));
   if (const auto checked = check_collecting(server, !options.included.empty(), session); !checked)
-    return std::unexpected(naming_operator(checked.error(), language));
+    return std::unexpected(explain_role_denied(checked.error(), language));
   DAYMARK_TRY(crypto::SeriesOpener opener, usage_key_opener(options.keys));
   Outcome<client::WrittenStatement> written =
       client::write_statement(server, order, opener, proofs);
@@ -149,7 +200,7 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
     return refuse(errc::seal_not_opened, written.error().subject,
                   usage_phrase::statement_other_key.format(language));
   }
-  if (!written) return std::unexpected(naming_operator(written.error(), language));
+  if (!written) return std::unexpected(explain_role_denied(written.error(), language));
   const billing::Statement& statement = written->proven.statement();
   DAYMARK_TRY(const std::vector<std::string> files,
               write_statement_files(statement, name, prices, language));
@@ -170,6 +221,17 @@ Outcome<Exit> write_usage_statement(const WriteStatementOptions& options, const 
                                    language, fmt::format("{}", fmt::join(files, ", "))));
   }
   return statement.is_complete() ? Exit::success : Exit::not_done;
+}
+
+void add_period_options(CLI::App& command, PeriodOptions& options) {
+  CLI::Option* whole =
+      command.add_option("--month", options.month, "Month to cover, for example 2027-03");
+  CLI::Option* first =
+      command.add_option("--from", options.from, "First day to cover, for example 2027-03-01")
+          ->excludes(whole);
+  first->needs(command.add_option("--to", options.to, "Last day to cover")->needs(first));
+  add_with_default(command, "--time-zone", options.zone,
+                   "Time zone in which days begin, such as Europe/Berlin or +08:00");
 }
 
 }  // namespace
@@ -199,7 +261,7 @@ Outcome<std::optional<billing::PriceList>> optional_prices(const std::string& fi
 
 void define_usage_statement(CLI::App& command, Session& session) {
   auto options = std::make_shared<WriteStatementOptions>();
-  options->period.add_to(command);
+  add_period_options(command, options->period);
   command.add_option("--account", options->account,
                      "Cover only this account, and disclose no other");
   command

@@ -21,17 +21,4 @@ inline constexpr const char* prices_help =
 /// Returns nothing if `file` is empty. Errors: those of read_text and PriceList::parse.
 [[nodiscard]] Outcome<std::optional<billing::PriceList>> optional_prices(const std::string& file);
 
-struct StatementCheck {
-  std::string file;
-  std::string trust;
-  std::string prices;
-  std::vector<std::string> by;
-  std::string csv;
-  std::string html;
-};
-
-/// Verifies the rest of a proof whose `billing::proof_magic` has been read from `input`.
-[[nodiscard]] Outcome<Exit> check_statement(std::istream& input, const StatementCheck& options,
-                                            const Session& session);
-
 }  // namespace daymark::cli

@@ -1,10 +1,10 @@
-// daymark usage account: calculates GPU time, energy and bounds on operations from telemetry.
+// daymark usage telemetry: calculates GPU time, energy and bounds on operations from telemetry.
 #include <cmath>
 #include <iostream>
 
 #include "common/chip_peak.h"
 #include "common/commands.h"
-#include "usage/report.h"
+#include "common/options.h"
 #include "usage/telemetry_options.h"
 
 #include "daymark/usage/account/account.h"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "common/arguments.h"
-#include "common/commands.h"
+#include "common/session.h"
 #include "common/time_zone_option.h"
 
 #include "daymark/usage/telemetry/telemetry.h"

@@ -1,19 +1,22 @@
-// daymark verify evidence|explain: verifies and decodes attestation evidence offline.
-#include "audit/firmware.h"
+// daymark verify evidence: verifies attestation evidence offline.
 #include "common/arguments.h"
 #include "common/commands.h"
-#include "evidence/fetch.h"
-#include "verify/evidence_ascend.h"
-#include "verify/evidence_governor.h"
-#include "verify/evidence_tpm.h"
+#include "common/home.h"
+#include "common/options.h"
+#include "verify/options.h"
 
+#include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/text.h"
+#include "daymark/evidence/ascend/errors.h"
 #include "daymark/evidence/ascend/parse_quote.h"
+#include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/cvm/answer.h"
 #include "daymark/evidence/cvm/find_answer.h"
 #include "daymark/evidence/errors.h"
-#include "daymark/evidence/explain.h"
+#include "daymark/evidence/input_files.h"
+#include "daymark/evidence/question.h"
 #include "daymark/evidence/tokens/ear.h"
 #include "daymark/evidence/tokens/key_choice.h"
 #include "daymark/evidence/verify.h"
@@ -21,6 +24,13 @@
 namespace daymark::cli {
 
 namespace {
+
+struct GovernorFiles {
+  std::string chip;                           ///< Chip ID in hexadecimal.
+  std::string submodule_key;                  ///< Key file of the signer of tokens in submodules.
+  std::string age;                            ///< "10m"
+  std::vector<std::string> submodule_nonces;  ///< NAME=HEX
+};
 
 struct EvidenceOptions {
   std::vector<std::string> files;
@@ -100,6 +110,36 @@ Outcome<void> read_keys(const std::string& file, Asked& out) {
   }
   out.keys = evidence::parse_key_set(text);
   if (!out.keys) return std::unexpected(Failure(key.error(), file));
+  return {};
+}
+
+Outcome<void> add_challenge(const std::string& text,
+                            std::map<std::string, evidence::Challenge>& out) {
+  constexpr auto option = "--submodule-nonce";
+  const std::size_t equals = text.find('=');
+  const std::string name = text.substr(0, equals);
+  if (equals == std::string::npos || !evidence::is_submodule_name(name)) {
+    return refuse(
+        errc::usage_wrong, option,
+        "--submodule-nonce must have the form NAME=HEX, such as tpm=5c1f5c1f5c1f5c1f, but got: " +
+            text);
+  }
+  DAYMARK_TRY(evidence::Challenge challenge, challenge_argument(option, text.substr(equals + 1)));
+  out.insert_or_assign(name, std::move(challenge));
+  return {};
+}
+
+Outcome<void> read_governor_options(const GovernorFiles& files,
+                                    evidence::GovernorQuestion& question) {
+  if (!files.chip.empty()) {
+    DAYMARK_TRY(question.chip, resolve_chip(files.chip));
+  }
+  if (!files.age.empty()) {
+    DAYMARK_TRY(question.age_most, duration_argument("--max-age", files.age));
+  }
+  for (const std::string& text : files.submodule_nonces)
+    DAYMARK_CHECK(add_challenge(text, question.submodule_challenges));
+  DAYMARK_TRY(question.submodule_key, evidence::read_verifying_key(files.submodule_key));
   return {};
 }
 
@@ -190,6 +230,37 @@ AnswerVerdict unjudged(const std::string& file, Error reason, UnixMillis as_of) 
   out.genuine = {evidence::Finding::failed, reason};
   out.as_of = as_of;
   return answer_with(std::move(out));
+}
+
+Outcome<std::optional<evidence::AscendRoots>> read_ascend_root_file(const std::string& file) {
+  if (file.empty()) return std::nullopt;
+  DAYMARK_TRY(const auto content, read_file(file, evidence::ascend_roots_max));
+  DAYMARK_TRY(auto roots, about(evidence::AscendRoots::parse(content), file));
+  return std::optional(std::move(roots));
+}
+
+/// The verdict is undecided if `question` asks for a check that Ascend quotes do not support.
+Outcome<evidence::EvidenceVerdict> verify_ascend_file(
+    const evidence::NamedContent& file, const evidence::Question& question,
+    const std::optional<evidence::AscendRoots>& roots) {
+  evidence::AscendOptions options{{}, question.as_of, roots ? &*roots : nullptr};
+  if (question.challenge) {
+    if (question.challenge->bytes().size() != 32) {
+      return refuse(errc::usage_wrong, "--nonce",
+                    "--nonce must be 32 bytes (64 hexadecimal digits) for an Ascend quote.");
+    }
+    options.nonce = array_of<32>(question.challenge->bytes());
+  }
+  auto out = evidence::check_ascend_quote(file.content, question.chain, options).verdict;
+  out.file = file.name;
+  const bool asks_more = question.policy != nullptr || question.answers != nullptr ||
+                         question.tpm.reference || !question.references.empty() ||
+                         !question.corims.empty() || !question.device_corims.empty();
+  if (asks_more && out.verdict == evidence::Verdict::genuine) {
+    out.verdict = evidence::Verdict::undecided;
+    out.reason.code = errc::ascend_not_appraised;
+  }
+  return out;
 }
 
 /// Verifies the files of one command.
@@ -304,20 +375,12 @@ Outcome<Exit> verify_evidence(const EvidenceOptions& options, const Session& ses
   return exit_of(printer.all().verdict == evidence::Verdict::genuine);
 }
 
-Outcome<Exit> explain(const std::string& file, const Session& session) {
-  DAYMARK_TRY(const auto content, read_evidence(file));
-  DAYMARK_TRY(const evidence::Explanation words, about(evidence::explain_any(content), file));
-  session.print_text(evidence::explanation_json(words), evidence::explanation_text(words));
-  return Exit::success;
-}
-
 void add_trust_options(CLI::App& command, EvidenceOptions& options) {
   add_repeatable(command, "--collateral", options.collateral,
                  "File or directory with collateral from Intel, AMD or NVIDIA, as `evidence fetch` "
                  "writes it; repeatable");
   command.add_option("--chain", options.chain, "Certificate chain (PEM, leaf first)");
-  command.add_option("--ascend-root", options.ascend_root,
-                     "Root and intermediate certificates to trust for Ascend quotes (PEM or DER)");
+  add_ascend_root_option(command, options.ascend_root);
   command.add_option("--rim", options.references,
                      "Reference values (SWID XML, or signed CoRIM); repeatable");
   command.add_option("--signer", options.key,
@@ -342,6 +405,50 @@ std::string find_empty_option(const CLI::App& command) {
   return {};
 }
 
+void add_governor_evidence_options(CLI::App& command, GovernorFiles& files) {
+  const auto add = [&](const char* name, auto& value, const char* help) {
+    command.add_option(name, value, help)->group("Governor");
+  };
+  add("--gpu", files.chip,
+      "Chip ID or name of the GPU that you expect; an alternative to --signer");
+  add("--max-age", files.age,
+      "Maximum age of the attestation by the governor's own clock, such as 10m");
+  add("--submodule-key", files.submodule_key,
+      "Public key of the signer of attestation tokens in the submodules (PEM or JWK)");
+  add("--submodule-nonce", files.submodule_nonces,
+      "NAME=HEX: the nonce that you sent to one submodule, if it was not derived from "
+      "--nonce; repeatable");
+}
+
+void add_tpm_options(CLI::App& command, evidence::TpmFiles& files) {
+  const auto add = [&](const char* name, std::string& value, const char* words) {
+    return command.add_option(name, value, words)->group("TPM");
+  };
+  add("--signature", files.signature,
+      "Signature file for a raw TPM statement or a host description");
+  add("--ak", files.key, "The attestation key that you trust (TPM public area, DER or PEM)");
+  add("--pcrs", files.pcrs, "PCR values (a tpm2_quote file, tpm2_pcrread output, or JSON)");
+  add("--event-log", files.event_log,
+      "Boot event log (crypto-agile format), or a TDX guest's CCEL or dstack log");
+  add("--ek", files.endorsement, "Endorsement certificate (DER or PEM)");
+  add("--tpm-authorities", files.authorities,
+      "CA certificates that you trust to issue endorsement certificates (PEM)");
+  add("--reference-pcrs", files.reference,
+      "PCR values that you expect (tpm2_pcrread output, or JSON)");
+  add("--quote", files.quote, "TPM quote that covers a host description");
+  CLI::Option* const maker =
+      add("--maker", files.maker, "Public key of the maker who signed the --enrolment record");
+  add("--enrolment", files.enrolment,
+      "The maker's enrolment record for the TPM; an alternative to --ak")
+      ->needs(maker);
+  CLI::Option* const challenger =
+      add("--challenger", files.challenger,
+          "Public key of the challenger who signed the --activation transcript");
+  add("--activation", files.activation,
+      "A challenger's transcript of a TPM credential activation; an alternative to --ak")
+      ->needs(challenger);
+}
+
 }  // namespace
 
 void define_verify_evidence(CLI::App& command, Session& session) {
@@ -359,7 +466,7 @@ void define_verify_evidence(CLI::App& command, Session& session) {
       ->check(CLI::IsMember({"nvidia", "ascend", "tpm", "host", "token", "governor"}));
   add_trust_options(command, *options);
   add_tpm_options(command, options->tpm);
-  add_governor_options(command, options->governor);
+  add_governor_evidence_options(command, options->governor);
   CLI::Option* const ear =
       command.add_flag("--ear", options->ear, "Print an attestation result (EAR, unsigned JSON)");
   command
@@ -374,13 +481,6 @@ void define_verify_evidence(CLI::App& command, Session& session) {
     options->empty_option = find_empty_option(command);
     return verify_evidence(*options, session);
   });
-}
-
-void define_evidence_explain(CLI::App& command, Session& session) {
-  auto file = std::make_shared<std::string>();
-  add_required(command, "file", *file, "File to decode; its contents are not verified");
-  command.footer("Example: daymark evidence explain report.hex");
-  session.on_run(command, [file, &session] { return explain(*file, session); });
 }
 
 }  // namespace daymark::cli

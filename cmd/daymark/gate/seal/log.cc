@@ -1,6 +1,8 @@
 // daymark gate seal log, daymark verify releases: shows and verifies which GPUs received a key.
 #include <filesystem>
 
+#include "common/commands.h"
+#include "common/options.h"
 #include "gate/seal/shared.h"
 #include <fmt/format.h>
 

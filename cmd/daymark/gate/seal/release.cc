@@ -1,5 +1,7 @@
 // daymark gate seal release: answers a host's key request according to the policy.
 #include "common/arguments.h"
+#include "common/commands.h"
+#include "common/options.h"
 #include "gate/seal/shared.h"
 #include <fmt/format.h>
 

@@ -1,4 +1,4 @@
-// daymark seal: encrypts data for GPUs that meet a policy.
+// daymark gate seal: encrypts data for GPUs that meet a policy.
 #include <filesystem>
 
 #include "common/commands.h"

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "common/data_files.h"
-#include "verify/evidence_governor.h"
+#include "verify/options.h"
 
 #include "daymark/sealing/policy_file.h"
 

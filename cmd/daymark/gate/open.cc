@@ -1,8 +1,8 @@
 // daymark gate open: opens the kernel gate for a stated time, in an emergency.
 #include "common/arguments.h"
+#include "common/commands.h"
 #include "common/home.h"
-#include "gate/calling_user.h"
-#include "gate/enforce_show.h"
+#include "gate/enforce.h"
 #include <fmt/format.h>
 #include <unistd.h>
 

@@ -3,8 +3,10 @@
 #include <array>
 #include <filesystem>
 
+#include "common/commands.h"
 #include "common/home.h"
-#include "gate/calling_user.h"
+#include "common/options.h"
+#include "gate/enforce.h"
 #include <unistd.h>
 
 #include "daymark/base/shell.h"

@@ -1,6 +1,7 @@
-#include "simulate/timing_fleet.h"
+#include "simulate/options.h"
 
 #include "common/arguments.h"
+#include "common/options.h"
 
 #include "daymark/model/impact/fleet_file.h"
 
@@ -31,7 +32,8 @@ Outcome<void> count_chips(FleetSize& fleet, const Session& session) {
 
 void note_fleet_file(const FleetSize& fleet, impact::Estimate& answer) {
   if (fleet.file.empty()) return;
-  answer.given.push_back({"--inventory", fleet.file});
+  // The JSON field is named after the option, so this uses the released name.
+  answer.given.push_back({"--fleet", fleet.file});
   answer.notes.push_back(fleet.file + ": " + fleet.words + ".");
 }
 
@@ -51,8 +53,8 @@ Outcome<order::RenewalTiming> timing_of(const TimingTexts& texts) {
 }
 
 void add_drawing_options(CLI::App& command, DrawingOptions& options) {
-  add_with_default(command, "--seed", options.seed, "Random seed for the simulation");
-  add_svg_option(command, options.svg);
+  add_seed_option(command, options.seed);
+  add_svg_option(command, options.svg, "a chart of the estimate");
 }
 
 }  // namespace daymark::cli
