@@ -4,6 +4,8 @@
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/inventory_input.h"
+#include "common/options.h"
+#include "verify/options.h"
 #include <fmt/ranges.h>
 
 #include "daymark/base/file.h"
@@ -21,8 +23,6 @@ namespace daymark::cli {
 namespace dossier_phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
 #include "audit/dossier_phrases.def"
-#include "common/options.h"
-#include "verify/options.h"
 #undef DAYMARK_PHRASE
 }  // namespace dossier_phrase
 

@@ -6,6 +6,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/evidence/evidence_file.h"
+#include "daymark/evidence/verify.h"
 
 namespace daymark::cli {
 

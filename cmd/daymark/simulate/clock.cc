@@ -1,6 +1,7 @@
 // daymark simulate clock advance: moves a simulated clock, and waits for the services to catch up.
 #include "common/arguments.h"
 #include "common/commands.h"
+#include "common/options.h"
 #include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
@@ -11,7 +12,6 @@ namespace daymark::cli {
 
 namespace clock_phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
-#include "common/options.h"
 #include "simulate/clock_phrases.def"
 #undef DAYMARK_PHRASE
 }  // namespace clock_phrase

@@ -3,6 +3,8 @@
 #include <filesystem>
 #include <stop_token>
 
+#include "common/commands.h"
+#include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
@@ -13,17 +15,14 @@
 #include "daymark/crypto/random.h"
 #include "daymark/net/signals.h"
 #include "daymark/sim/supernode/errors.h"
+#include "daymark/sim/supernode/machine.h"
 #include "daymark/sim/supernode/output_directory.h"
 
 namespace daymark::cli {
 
 namespace demo_phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
-#include "common/commands.h"
-#include "common/options.h"
 #include "simulate/supernode_phrases.def"
-
-#include "daymark/sim/supernode/machine.h"
 #undef DAYMARK_PHRASE
 }  // namespace demo_phrase
 

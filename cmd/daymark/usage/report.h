@@ -1,12 +1,14 @@
-// The options and output files of a usage report, which `usage fleet` and `verify usage` also use.
+// The options and output files of usage reports and statements, which `verify usage` also uses.
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "common/session.h"
 
+#include "daymark/usage/billing/statement.h"
 #include "daymark/usage/statement.h"
 
 namespace daymark::cli {
@@ -35,5 +37,14 @@ using StatementBuilder = std::function<Result<usage::Statement>(const usage::Sta
 [[nodiscard]] Outcome<usage::Statement> shaped_statement(const StatementShape& shape,
                                                          const StatementBuilder& state,
                                                          Language language);
+
+inline constexpr const char* prices_help =
+    "Table with the columns model, price and currency: the price of a GPU hour for each model";
+
+/// The columns of --by. Errors: errc::usage_wrong.
+Outcome<std::vector<billing::Column>> statement_columns(const std::vector<std::string>& names);
+
+/// Returns nothing if `file` is empty. Errors: those of read_text and PriceList::parse.
+Outcome<std::optional<billing::PriceList>> optional_prices(const std::string& file);
 
 }  // namespace daymark::cli

@@ -1,5 +1,4 @@
 // daymark usage statement: writes the statement of a period for the fleet or for one account.
-#include "usage/statement.h"
 
 #include <filesystem>
 
@@ -8,6 +7,7 @@
 #include "common/options.h"
 #include "common/time_zone_option.h"
 #include "usage/phrases.h"
+#include "usage/report.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
