@@ -12,7 +12,7 @@
 #include "daymark/authority/gpus/chip_desk.h"
 #include "daymark/authority/health/metrics.h"
 #include "daymark/authority/health/peer_watch.h"
-#include "daymark/authority/health/problem_board.h"
+#include "daymark/authority/health/problems.h"
 #include "daymark/authority/licences/batch_desk.h"
 #include "daymark/authority/licences/issue_desk.h"
 #include "daymark/authority/licences/leaf_desk.h"

@@ -1,11 +1,11 @@
+# The client does not link the server. Its tests that need a running server are listed in ../CMakeLists.txt.
 daymark_library(authority_client
-  SOURCES beacon_receipts.cc disclosures.cc enrolled_chips.cc inbox.cc inbox_item.cc proposals.cc
-    amendment.cc charter_history.cc charter_proposal.cc automatic_signer.cc batch_review.cc bundle_collector.cc chip_history.cc drafting.cc findings.cc
-    geofence_check.cc geofence_review.cc join_requests.cc transfer.cc usage_statement.cc
-    chip_list.cc chip_lookup.cc denial.cc edition_check.cc order_lookup.cc retirement.cc
-  TESTS inbox_test.cc
-    chip_lookup_test.cc denial_test.cc retirement_test.cc
-    amendment_test.cc batch_review_test.cc drafting_test.cc geofence_test.cc join_requests_test.cc records_test.cc
-  TEST_DEPENDS daymark_governor_testing
-  DEPENDS daymark::authority daymark::bundle daymark::locate daymark::usage_billing
+  SOURCES
+    amendment.cc automatic_signer.cc batch_review.cc beacon_receipts.cc bundle_collector.cc charter_history.cc
+    charter_proposal.cc chip_history.cc chip_list.cc chip_lookup.cc client.cc denial.cc disclosures.cc drafting.cc
+    edition_check.cc enrolled_chips.cc findings.cc geofence_check.cc geofence_review.cc inbox.cc inbox_item.cc
+    join_requests.cc mailbox.cc order_lookup.cc problems.cc proposals.cc retirement.cc several_authorities.cc
+    sync_client.cc transfer.cc usage_statement.cc
+  TESTS several_authorities_test.cc
+  DEPENDS daymark::authority_protocol daymark::bundle daymark::locate daymark::usage_billing
   PRIVATE_DEPENDS fmt::fmt nlohmann_json::nlohmann_json)

@@ -7,9 +7,9 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/access/key_login.h"
 #include "daymark/authority/client/batch_review.h"
-#include "daymark/authority/health/problems.h"
+#include "daymark/authority/client/problems.h"
+#include "daymark/authority/protocol/key_login_token.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "daymark/authority/client/client.h"
-#include "daymark/authority/gpus/chip_directory.h"
+#include "daymark/authority/protocol/chip_details.h"
 
 namespace daymark::client {
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "daymark/authority/client/amendment.h"
-#include "daymark/authority/orders/denial_cases.h"
+#include "daymark/authority/protocol/denial_case.h"
 
 namespace daymark::client {
 

@@ -6,7 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/join_requests.h"
-#include "daymark/authority/orders/order_check.h"
+#include "daymark/authority/protocol/parsed_order.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"

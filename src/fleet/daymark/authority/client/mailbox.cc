@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "daymark/authority/licences/renewal_desk.h"
+#include "daymark/authority/protocol/renewal_group.h"
 #include "daymark/base/timer.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/governor/documents.h"

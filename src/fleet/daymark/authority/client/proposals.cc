@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "daymark/authority/access/key_login.h"
-#include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/protocol/key_login_token.h"
+#include "daymark/authority/protocol/parsed_order.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"
 #include "daymark/order/check_order.h"

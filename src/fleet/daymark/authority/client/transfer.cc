@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "daymark/authority/orders/logged_order.h"
+#include "daymark/authority/protocol/parsed_order.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"

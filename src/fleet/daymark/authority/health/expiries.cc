@@ -57,8 +57,4 @@ std::vector<ExpiryMetric> metrics_of(std::span<const Expiry> expiries) {
   return out;
 }
 
-void note_certificate(ProblemReport& report, UnixMillis end) {
-  if (end.value != 0) report.certificate_end = std::min(report.certificate_end.value_or(end), end);
-}
-
 }  // namespace daymark::authority

@@ -47,7 +47,4 @@ struct Expiry {
 
 [[nodiscard]] std::vector<ExpiryMetric> metrics_of(std::span<const Expiry> expiries);
 
-/// Adds the end of the certificate that a client was shown, which may be a proxy's. 0 is ignored.
-void note_certificate(ProblemReport& report, UnixMillis end);
-
 }  // namespace daymark::authority

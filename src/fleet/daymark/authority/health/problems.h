@@ -1,92 +1,56 @@
-// The problems that an authority and its signers know of, as GET /problems reports them.
+// What an authority's background tasks and its signers have found out, for GET /problems.
 #pragma once
 
-#include <array>
+#include <chrono>
+#include <map>
 #include <optional>
+#include <set>
 #include <string>
-#include <string_view>
 #include <vector>
 
-#include "daymark/authority/client/client.h"
+#include "daymark/authority/client/problems.h"
 #include "daymark/base/failure.h"
+#include "daymark/base/mutex.h"
 #include "daymark/base/units.h"
 
 namespace daymark::authority {
 
-/// The codes are stable. Each is also a value of the label `code` of the metric daymark_problem.
-namespace problem_code {
-inline constexpr std::string_view log_behind = "log_behind";
-inline constexpr std::string_view witness_unreachable = "witness_unreachable";
-inline constexpr std::string_view mirror_unreachable = "mirror_unreachable";
-inline constexpr std::string_view terms_invalid = "terms_invalid";
-inline constexpr std::string_view batch_waiting = "batch_waiting";
-inline constexpr std::string_view batch_refused = "batch_refused";
-inline constexpr std::string_view batch_geofence = "batch_geofence";
-inline constexpr std::string_view gate_opened = "gate_opened";
-inline constexpr std::string_view peer_refuses = "peer_refuses";
-inline constexpr std::string_view hosts_silent = "hosts_silent";
-inline constexpr std::string_view usage_unconfirmed = "usage_unconfirmed";
-inline constexpr std::array all{log_behind,     witness_unreachable, mirror_unreachable,
-                                terms_invalid,  batch_waiting,       batch_refused,
-                                batch_geofence, gate_opened,         peer_refuses,
-                                hosts_silent,   usage_unconfirmed};
-}  // namespace problem_code
-
-struct Problem {
-  std::string code;
-  std::string message;  ///< What is wrong, in English sentences.
-  std::string fix;      ///< What to do about it.
-
-  friend bool operator==(const Problem&, const Problem&) = default;
+struct ProblemNotes {
+  bool peers_checked = false;
+  std::set<std::string> silent_peers;  ///< The URLs that did not respond to their last query.
+  bool issues_licences = false;
+  std::string directory;  ///< The authority's directory. Empty if the store is a database.
+  std::optional<Failure> draft_failure;  ///< Why the last attempt to draft licences failed.
+  std::string terms_file;  ///< The terms of scheduled licences. Empty if there is no schedule.
+  std::string geofence_problem;             ///< As from Geofences::problem_in.
+  std::string certificate_file;             ///< Empty without TLS.
+  std::optional<UnixMillis> serving_since;  ///< Empty unless the background tasks are running.
+  std::vector<SilentHost> silent_hosts;     ///< The last result of find_silent_hosts.
+  std::chrono::steady_clock::time_point silent_hosts_expire;
+  // Authority::problem_notes fills in the rest.
+  Outcome<void> log;                            ///< The result of Authority::check_log.
+  std::map<std::string, std::string> refusals;  ///< As in IssueDesk.
+  std::optional<UnixMillis> waiting_since;      ///< As in IssueDesk.
 };
 
-/// A host that has stopped sending attestations for some of its GPUs.
-struct SilentHost {
-  std::string host;  ///< The name that it reported, or else a GPU's chip ID.
-  UnixMillis since;
+/// Thread-safe.
+class ProblemBoard {
+ public:
+  /// Calls `change` with the notes while no other thread uses them.
+  template <class Change>
+  void update(const Change& change) {
+    const MutexLock lock(mutex_);
+    change(notes_);
+  }
 
-  friend bool operator==(const SilentHost&, const SilentHost&) = default;
+  [[nodiscard]] ProblemNotes notes() const {
+    const MutexLock lock(mutex_);
+    return notes_;
+  }
+
+ private:
+  mutable Mutex mutex_;
+  ProblemNotes notes_ DAYMARK_GUARDED_BY(mutex_);
 };
-
-inline constexpr std::size_t silent_hosts_max = 256;
-
-struct ProblemReport {
-  std::vector<Problem> problems;  ///< The most serious comes first.
-  /// False for the first seconds after a start, until the witnesses and mirrors have been queried.
-  bool peers_checked = true;
-  /// False if the authority is of an earlier release, which reports no problems.
-  bool supported = true;
-  bool issues_licences = false;  ///< True if the authority drafts licences on a schedule.
-  /// True if `last_backup` is meaningful: the store is a directory and the reader is not a host.
-  bool tracks_backups = false;
-  std::optional<UnixMillis> last_backup;
-  // The next four are what list_expiries needs. An authority of an earlier release sends none.
-  std::optional<UnixMillis> charter_end =
-      {};  ///< A logged renewal counts during its notice period.
-  std::optional<UnixMillis> certificate_end = {};
-  std::optional<UnixMillis> licences_start = {};  ///< Of the newest batch's shortest licence.
-  std::optional<UnixMillis> licences_end = {};
-  /// At most silent_hosts_max, the longest silent first. Hosts and monitors get none.
-  std::vector<SilentHost> silent_hosts = {};
-
-  friend bool operator==(const ProblemReport&, const ProblemReport&) = default;
-};
-
-[[nodiscard]] std::string print_problems(const ProblemReport& report);
-
-/// The texts of the result are bounded and safe to print. Errors: errc::json_*,
-/// errc::time_malformed.
-[[nodiscard]] Outcome<ProblemReport> parse_problems(std::string_view json);
-
-/// Queries the authority. Every role except a join token may do so; a host gets no details of other
-/// GPUs. Errors: those of AuthorityClient::get and parse_problems.
-[[nodiscard]] Outcome<ProblemReport> fetch_problems(const AuthorityClient& client);
-
-inline constexpr std::size_t refusal_reason_max = 512;
-
-/// Reports that `party` will not sign the open draft with this root. The reason is shortened to
-/// refusal_reason_max bytes. Errors: those of AuthorityClient::post.
-[[nodiscard]] Outcome<void> report_refusal(const AuthorityClient& client, const Digest& root,
-                                           std::string_view party, std::string_view reason);
 
 }  // namespace daymark::authority

@@ -11,29 +11,6 @@
 
 namespace daymark::authority {
 
-namespace {
-
-/// A signed request by its form alone.
-struct ReadRequest {
-  cbor::Sign1 message;
-  order::RenewalRequest request;
-};
-
-Result<ReadRequest> read_signed(ByteView message) {
-  if (message.size() > signed_request_max) return fail(errc::request_malformed);
-  ReadRequest out;
-  DAYMARK_TRY(out.message, cbor::parse_sign1(message));
-  DAYMARK_TRY(out.request, order::parse_request(out.message.payload));
-  return out;
-}
-
-}  // namespace
-
-Result<ChipId> requesting_chip(ByteView message) {
-  DAYMARK_TRY(const ReadRequest parsed, read_signed(message));
-  return parsed.request.chip;
-}
-
 /// A request of an enrolled chip whose signature is yet to be judged.
 struct RenewalDesk::Asked {
   std::size_t place = 0;  ///< in its group
@@ -158,7 +135,7 @@ Outcome<Digest> RenewalDesk::take_one(ByteView message) {
 
 /// Puts what the signature covers at the front of `space` and takes it off.
 Result<RenewalDesk::Asked> RenewalDesk::read(ByteView message, MutableBytes& space) {
-  DAYMARK_TRY(const ReadRequest parsed, read_signed(message));
+  DAYMARK_TRY(const ParsedRenewal parsed, parse_signed_renewal(message));
   const MutexLock lock(chips_mutex_);
   const std::optional<std::uint64_t> slot = chips_.slot_of(parsed.message.key, parsed.request.chip);
   if (!slot) return fail(errc::authority_chip_unknown);
@@ -227,7 +204,7 @@ void RenewalDesk::undo() {
 /// One of the book's requests at the start. They were judged when they came. Of two with the same
 /// counter the later was acknowledged: the earlier failed to be written, and half did.
 void RenewalDesk::recall(ByteView request) {
-  const Result<ReadRequest> parsed = read_signed(request);
+  const Result<ParsedRenewal> parsed = parse_signed_renewal(request);
   if (!parsed) return;
   MutexLock lock(chips_mutex_);
   IndexedChip* const chip = chips_.find(parsed->message.key, parsed->request.chip);
@@ -239,7 +216,7 @@ void RenewalDesk::recall(ByteView request) {
 }
 
 bool RenewalDesk::is_newest(ByteView request) const {
-  const Result<ReadRequest> parsed = read_signed(request);
+  const Result<ParsedRenewal> parsed = parse_signed_renewal(request);
   if (!parsed) return false;
   const MutexLock lock(chips_mutex_);
   const IndexedChip* const chip = chips_.find(parsed->message.key, parsed->request.chip);

@@ -11,23 +11,14 @@
 #include "daymark/authority/gpus/chip_index.h"
 #include "daymark/authority/licences/request_book.h"
 #include "daymark/authority/licences/shared_requests.h"
+#include "daymark/authority/protocol/renewal_group.h"
 #include "daymark/base/mutex.h"
 #include "daymark/lanes/verifier.h"
 #include "daymark/order/leaf.h"
 
 namespace daymark::authority {
 
-/// Most requests of one group.
-inline constexpr std::size_t renewal_group_max = 4096;
-/// Longest signed request: its payload, key id, signature and the heads around them.
-inline constexpr std::size_t signed_request_max = order::request_size_max + 128;
 static_assert(signed_request_max <= booked_request_max);
-
-/// The hash of a request that is durable now, or why it was refused.
-using RenewalVerdict = Result<Digest>;
-
-/// The chip that a request names. Nothing is verified. Errors: as for a verdict.
-[[nodiscard]] Result<ChipId> requesting_chip(ByteView message);
 
 /// Keeps the newest request of each chip: one with a later counter replaces it, the same again is
 /// no replay, and of two with one counter the second is a copy's. The answer to a group is the same

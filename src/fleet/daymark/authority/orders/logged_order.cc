@@ -8,17 +8,6 @@
 
 namespace daymark::authority {
 
-Outcome<std::unique_ptr<ParsedFile>> reopen(const governor::OrderParts& logged) {
-  DAYMARK_TRY(const cbor::Sign envelope, about(cbor::parse_sign(logged.envelope), "order"));
-  order::OrderFile file;
-  file.payload.assign(envelope.payload.begin(), envelope.payload.end());
-  for (const cbor::SignerEntry& signer : envelope.signer_list())
-    file.signatures.push_back({signer.key, signer.signature});
-  file.salt = logged.salt;
-  file.content = logged.content;
-  return parse_file(order::print_order_file(file));
-}
-
 Outcome<Publication> check_logged(const governor::OrderParts& logged,
                                   const order::Charter& charter) {
   if (logged.proof.empty()) return refuse(errc::order_unlogged, "order");

@@ -7,9 +7,6 @@
 
 namespace daymark::authority {
 
-/// The order file that was logged. Errors: errc::cose_*, those of parse_order_file.
-[[nodiscard]] Outcome<std::unique_ptr<ParsedFile>> reopen(const governor::OrderParts& logged);
-
 /// Judges the order and the other log's proof by the charter that it names. The index is that
 /// log's. Errors: those of order::prove_any; errc::order_unlogged where the proof is missing.
 [[nodiscard]] Outcome<Publication> check_logged(const governor::OrderParts& logged,

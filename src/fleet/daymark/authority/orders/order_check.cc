@@ -31,13 +31,6 @@ std::unexpected<Failure> too_few_signatures(const ParsedFile& parsed,
 
 }  // namespace
 
-Outcome<std::unique_ptr<ParsedFile>> parse_file(ByteView bytes) {
-  auto out = std::make_unique<ParsedFile>();
-  DAYMARK_TRY(out->file, about(order::parse_order_file(bytes), "order file"));
-  DAYMARK_TRY(out->order, about(order::parse_order(out->file.payload), "order file"));
-  return out;
-}
-
 Outcome<order::Lawful> judge(const ParsedFile& parsed, const order::Charter& charter,
                              UnixMillis logged_at) {
   if (parsed.file.signatures.empty()) return too_few_signatures(parsed, charter);

@@ -3,20 +3,11 @@
 #pragma once
 
 #include "daymark/authority/licences/leaf_archive.h"
+#include "daymark/authority/protocol/parsed_order.h"
 #include "daymark/order/lawful.h"
 #include "daymark/order/order_file.h"
 
 namespace daymark::authority {
-
-/// An order file read once.
-struct ParsedFile {
-  order::OrderFile file;
-  order::Order order;  ///< views file.payload
-};
-
-/// Reads an order file, onto the heap, because the order views the file beside it. Errors: those of
-/// parse_order_file.
-[[nodiscard]] Outcome<std::unique_ptr<ParsedFile>> parse_file(ByteView bytes);
 
 /// order::check_lawful on the file with all its signatures and its content. Errors: its own,
 /// errc::order_quorum where nobody signed.

@@ -5,6 +5,7 @@
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
+#include "daymark/order/errors.h"
 
 namespace daymark::authority {
 
@@ -37,6 +38,19 @@ void put_verdict(const RenewalVerdict& verdict, cbor::Writer& out) {
 }
 
 }  // namespace
+
+Result<ParsedRenewal> parse_signed_renewal(ByteView message) {
+  if (message.size() > signed_request_max) return fail(errc::request_malformed);
+  ParsedRenewal out;
+  DAYMARK_TRY(out.message, cbor::parse_sign1(message));
+  DAYMARK_TRY(out.request, order::parse_request(out.message.payload));
+  return out;
+}
+
+Result<ChipId> requesting_chip(ByteView message) {
+  DAYMARK_TRY(const ParsedRenewal parsed, parse_signed_renewal(message));
+  return parsed.request.chip;
+}
 
 Result<std::vector<ByteView>> parse_renewal_group(ByteView body) {
   cbor::Reader in(body);

@@ -7,9 +7,30 @@
 #include <span>
 #include <vector>
 
-#include "daymark/authority/licences/renewal_desk.h"
+#include "daymark/cbor/cose.h"
+#include "daymark/order/leaf.h"
 
 namespace daymark::authority {
+
+/// Most requests of one group.
+inline constexpr std::size_t renewal_group_max = 4096;
+/// Longest signed request: its payload, key id, signature and the heads around them.
+inline constexpr std::size_t signed_request_max = order::request_size_max + 128;
+
+/// The hash of a request that is durable now, or why it was refused.
+using RenewalVerdict = Result<Digest>;
+
+/// A signed request that has been parsed but not verified. It views the message.
+struct ParsedRenewal {
+  cbor::Sign1 message;
+  order::RenewalRequest request;
+};
+
+/// Errors: errc::request_malformed, errc::cose_*, errc::cbor_*.
+[[nodiscard]] Result<ParsedRenewal> parse_signed_renewal(ByteView message);
+
+/// The chip that a request names. Nothing is verified. Errors: as for a verdict.
+[[nodiscard]] Result<ChipId> requesting_chip(ByteView message);
 
 /// A body of a full group of longest requests.
 inline constexpr std::size_t renewal_group_size_max =
