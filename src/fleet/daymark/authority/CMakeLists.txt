@@ -4,35 +4,30 @@ if(DAYMARK_SANITIZE STREQUAL "thread")
 endif()
 daymark_library(authority
   SOURCES
-    authority.cc chores.cc folder_service.cc follower.cc retry_loop.cc server.cc service.cc
+    authority.cc chores.cc follower.cc retry_loop.cc server.cc service.cc
     access/door.cc access/grant_folder.cc access/grant_store.cc access/key_login.cc access/rate_limiter.cc
-    forecast/batch_summary.cc forecast/forecast.cc forecast/log_entries.cc forecast/order_events.cc
-      forecast/recent_batches.cc forecast/references.cc forecast/routes.cc
+    forecast/batch_summary.cc forecast/forecast.cc forecast/log_entries.cc forecast/order_events.cc forecast/routes.cc
     gpus/admissions.cc gpus/chip_desk.cc gpus/chip_directory.cc gpus/chip_index.cc gpus/ranging_receipts.cc
-      gpus/retirements.cc gpus/signature_group.cc
-    health/expiries.cc health/metrics.cc health/peer_heads.cc health/peer_watch.cc health/problem_finder.cc
-      health/silent_hosts.cc
-    licences/batch_desk.cc licences/batch_pruning.cc licences/geofences.cc licences/held_fences.cc
-      licences/issue_desk.cc licences/leaf_archive.cc licences/leaf_desk.cc licences/leaf_folder.cc
-      licences/leaf_nodes.cc licences/licence_limits.cc licences/renewal_desk.cc licences/request_book.cc
-    metering/collector.cc metering/history.cc metering/hours.cc metering/members.cc metering/routes.cc
-      metering/summaries.cc metering/tally.cc
+      gpus/retirements.cc
+    health/expiries.cc health/metrics.cc health/peer_watch.cc health/problem_finder.cc
+    licences/batch_desk.cc licences/batch_pruning.cc licences/geofences.cc licences/issue_desk.cc
+      licences/leaf_archive.cc licences/leaf_desk.cc licences/leaf_folder.cc licences/leaf_nodes.cc
+      licences/licence_limits.cc licences/renewal_desk.cc licences/request_book.cc
+    metering/collector.cc metering/routes.cc metering/summaries.cc metering/tally.cc
     orders/appeal_desk.cc orders/carried_restrictions.cc orders/charter_chain.cc orders/charter_renewal.cc
-      orders/cosignature_rounds.cc orders/denial_cases.cc orders/denial_index.cc orders/due_orders.cc
-      orders/finding_desk.cc orders/logged_order.cc orders/order_check.cc orders/order_desk.cc
-      orders/order_enrolments.cc orders/order_history.cc orders/order_index.cc orders/order_life.cc
-      orders/order_restrictions.cc orders/order_streams.cc orders/proposal_store.cc orders/publisher.cc
-      orders/standing_restrictions.cc
-    postgres/forward.cc postgres/grants.cc postgres/leader.cc postgres/leaf_pages.cc postgres/lease.cc
-      postgres/leaves.cc postgres/log_files.cc postgres/move_end.cc postgres/partial_tiles.cc postgres/records.cc
-      postgres/replica.cc postgres/requests.cc postgres/schema.cc postgres/session.cc postgres/state.cc
-    routes/browser_front.cc routes/paging.cc routes/public_answers.cc routes/routes.cc routes/routes_chips.cc
-      routes/routes_findings.cc routes/routes_geofences.cc routes/routes_grants.cc routes/routes_joining.cc
-      routes/routes_proposals.cc routes/routes_statements.cc routes/routes_status.cc routes/routes_survey.cc
-      routes/routes_usage.cc routes/views.cc
-    storage/backup.cc storage/move.cc storage/move_copy.cc storage/move_folder.cc storage/record_queries.cc
-      storage/records.cc storage/residence.cc storage/sqlite_records.cc storage/sqlite_upgrade.cc
-    sync/news.cc sync/server.cc sync/statements.cc sync/writer.cc
+      orders/cosignature_rounds.cc orders/denial_cases.cc orders/due_orders.cc orders/finding_desk.cc
+      orders/logged_order.cc orders/order_check.cc orders/order_desk.cc orders/order_enrolments.cc orders/order_index.cc
+      orders/order_life.cc orders/order_restrictions.cc orders/order_streams.cc orders/proposal_store.cc
+      orders/publisher.cc orders/standing_restrictions.cc
+    postgres/forward.cc postgres/grants.cc postgres/lease.cc postgres/leaves.cc postgres/log_files.cc
+      postgres/move_end.cc postgres/records.cc postgres/replica.cc postgres/requests.cc postgres/schema.cc
+      postgres/session.cc postgres/state.cc
+    routes/browser_front.cc routes/routes.cc routes/routes_chips.cc routes/routes_findings.cc routes/routes_geofences.cc
+      routes/routes_grants.cc routes/routes_internal.cc routes/routes_joining.cc routes/routes_proposals.cc
+      routes/routes_statements.cc routes/routes_status.cc routes/routes_survey.cc routes/views.cc
+    storage/backup.cc storage/move.cc storage/move_folder.cc storage/record_queries.cc storage/records.cc
+      storage/residence.cc storage/sqlite_records.cc
+    sync/news.cc sync/server.cc sync/statements.cc
   TESTS
     exploration_test.cc follower_test.cc limits_test.cc retry_loop_test.cc server_test.cc
     access/door_test.cc access/grant_folder_test.cc access/grant_store_test.cc access/key_login_test.cc

@@ -2,16 +2,18 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 
 #include <fmt/format.h>
 
 #include "daymark/authority/access/key_login.h"
-#include "daymark/authority/forecast/recent_batches.h"
+#include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/authority/gpus/retirements.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/routes.h"
-#include "daymark/authority/sync/writer.h"
+#include "daymark/authority/sync/statements.h"
+#include "daymark/base/timer.h"
 
 namespace daymark::authority {
 
@@ -57,8 +59,47 @@ net::HttpResponse file_response(const Outcome<std::vector<Byte>>& content) {
 
 }  // namespace
 
+/// Caches the latest responses of the routes that need no credential. A flood of unauthenticated
+/// requests gets these, and so takes neither the authority's lock nor places in its queue.
+/// Thread-safe.
+class Authority::PublicAnswers {
+ public:
+  /// Returns nothing if there is no response from the last second.
+  std::optional<net::HttpResponse> find(const net::HttpRequest& request, UnixMillis now) const {
+    const MutexLock lock(mutex_);
+    const auto found = by_target_.find(request.path + "?" + request.query);
+    if (found == by_target_.end() || has_elapsed(seconds(1), found->second.time, now)) return {};
+    return found->second.response;
+  }
+
+  void keep(const net::HttpRequest& request, const net::HttpResponse& response, UnixMillis now) {
+    constexpr std::size_t kept_max = 64;
+    const MutexLock lock(mutex_);
+    if (by_target_.size() >= kept_max) {
+      std::erase_if(by_target_, [](const auto& kept) { return !kept.first.ends_with('?'); });
+    }
+    by_target_[request.path + "?" + request.query] = {response, now};
+  }
+
+  /// Must be called after anything that may change the responses.
+  void clear() {
+    const MutexLock lock(mutex_);
+    by_target_.clear();
+  }
+
+ private:
+  struct Kept {
+    net::HttpResponse response;
+    UnixMillis time;
+  };
+
+  mutable Mutex mutex_;
+  std::map<std::string, Kept> by_target_ DAYMARK_GUARDED_BY(mutex_);
+};
+
 Authority::Authority(AuthorityParts parts)
-    : parts_(std::move(parts)),
+    : public_answers_(std::make_unique<PublicAnswers>()),
+      parts_(std::move(parts)),
       door_(parts_.grants, parts_.rate, *parts_.clock),
       orders_(*parts_.records, *parts_.archive, *parts_.publisher, *parts_.clock, parts_.charter),
       batches_({*parts_.records, *parts_.archive, parts_.renewals->chips(), parts_.renewals},
@@ -301,7 +342,7 @@ net::HttpResponse Authority::call_publicly(const Route& route, const RouteCall& 
   const net::HttpRequest& request = *call.request;
   const Turn turn(strangers_);
   if (!turn.is_within(2)) {
-    if (auto kept = public_answers_.find(request, clock().now())) return *std::move(kept);
+    if (auto kept = public_answers_->find(request, clock().now())) return *std::move(kept);
     // There are few charters, and endless other queries.
     if (request.query.empty()) return call_in_turn(route, call);
     if (!turn.is_within(4))
@@ -346,7 +387,7 @@ Outcome<net::HttpResponse> Authority::run(const Route& route, const RouteCall& c
   DAYMARK_CHECK(load_changes());
   DAYMARK_CHECK(check_not_retired(*this, route, call.caller));
   Outcome<net::HttpResponse> out = route.handler(*this, call);
-  if (out && route.roles.is_public()) public_answers_.keep(*call.request, *out, clock().now());
+  if (out && route.roles.is_public()) public_answers_->keep(*call.request, *out, clock().now());
   return out;
 }
 
@@ -356,7 +397,7 @@ Outcome<net::HttpResponse> Authority::run_log_write(const Route& route, const Ro
   DAYMARK_CHECK(load_changes());
   DAYMARK_CHECK(check_not_retired(*this, route, call.caller));
   Outcome<net::HttpResponse> out = route.handler(*this, call);
-  public_answers_.clear();
+  public_answers_->clear();
   after_write();
   if (out && parts_.replication != nullptr) DAYMARK_CHECK(parts_.replication->confirm());
   return out;

@@ -1,4 +1,21 @@
-// The authority as one object: its desks, its log and its records.
+// The authority as one object. It owns the services ("desks") that handle requests, and the locks
+// that order them. server.h runs it over HTTP, service.h opens its store, and chores.cc has its
+// background tasks. The subdirectories are:
+//
+//   protocol/  messages and formats of both ends (library authority_protocol)
+//   client/    what hosts, signers and commands call (library authority_client)
+//   access/    credentials, key logins and rate limits
+//   routes/    the table of HTTP routes, their handlers and the JSON views
+//   sync/      POST /sync: statements from hosts, and updates for them
+//   orders/    orders, appeals, findings, proposals and their publication in the log
+//   licences/  renewal requests, licence batches and geofences
+//   gpus/      enrolment, names, attestations and retirement of GPUs
+//   forecast/  what an order would change, according to the reference model
+//   metering/  usage history and daily summaries
+//   health/    metrics, problems and expiry dates
+//   storage/   the Records interface, SQLite, backups and moves between stores
+//   postgres/  the PostgreSQL store, its replicas and the leader's lease
+//   restore/   recovery from a backup and the mirrors (library authority_restore)
 #pragma once
 
 #include <atomic>
@@ -22,7 +39,6 @@
 #include "daymark/authority/orders/finding_desk.h"
 #include "daymark/authority/orders/order_desk.h"
 #include "daymark/authority/replication.h"
-#include "daymark/authority/routes/public_answers.h"
 #include "daymark/base/mutex.h"
 #include "daymark/net/http/http.h"
 
@@ -188,6 +204,8 @@ class Authority {
   void count_response(unsigned status) { tally_.count(status); }
 
  private:
+  class PublicAnswers;
+
   [[nodiscard]] net::HttpResponse answer(const net::HttpRequest& request);
   [[nodiscard]] Outcome<Caller> identify(const net::HttpRequest& request, const Route& route);
   [[nodiscard]] Outcome<Caller> identify_future_party(std::string_view login,
@@ -212,7 +230,7 @@ class Authority {
   /// Guards the publisher and the desks that are not thread-safe. They cannot be annotated, because
   /// Route::exclusion and is_concurrent() decide at run time whether a request needs the lock.
   Mutex mutex_ DAYMARK_ACQUIRED_AFTER(log_mutex_);
-  PublicAnswers public_answers_;
+  std::unique_ptr<PublicAnswers> public_answers_;
   std::atomic<int> strangers_{0};
   std::atomic<int> writing_{0};
   std::atomic<int> waiting_{0};

@@ -9,7 +9,7 @@
 #include "daymark/authority/chores_internal.h"
 #include "daymark/authority/follower.h"
 #include "daymark/authority/gpus/retirements.h"
-#include "daymark/authority/health/peer_heads_internal.h"
+#include "daymark/authority/health/peer_watch.h"
 #include "daymark/authority/licences/batch_interval.h"
 #include "daymark/authority/licences/batch_pruning.h"
 #include "daymark/authority/licences/geofences.h"

@@ -25,9 +25,8 @@ Outcome<std::size_t> Follower::catch_up() {
 
 Outcome<bool> Follower::take(const std::string& item) {
   DAYMARK_TRY(const auto order, about(parse_json(item), leader_.url()));
-  const std::string hash = order.value("hash", std::string());
-  const bool licence =
-      order.value("kind", std::string()) == order::name_of(order::OrderKind::license);
+  const std::string hash = text_field(order, "hash");
+  const bool licence = text_field(order, "kind") == order::name_of(order::OrderKind::license);
   if (licence || settled_.contains(hash)) return true;
   DAYMARK_TRY(const governor::OrderParts logged, leader_.message(hash));
   if (logged.proof.empty()) return false;

@@ -8,7 +8,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/chores_internal.h"
-#include "daymark/authority/health/peer_heads_internal.h"
+#include "daymark/authority/health/peer_watch.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/protocol/tls_key.h"

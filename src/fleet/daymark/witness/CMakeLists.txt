@@ -1,6 +1,5 @@
 daymark_library(witness
-  SOURCES archive.cc checkpoint_history.cc latency_bench.cc recent.cc service.cc
-
+  SOURCES archive.cc checkpoint_history.cc latency_bench.cc service.cc
   TESTS latency_bench_test.cc service_test.cc
   DEPENDS daymark::net daymark::tlog
   PRIVATE_DEPENDS fmt::fmt

@@ -6,7 +6,9 @@
 
 #include "daymark/authority/client/chip_list.h"
 #include "daymark/authority/client/enrolled_chips.h"
+#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::client {
@@ -15,13 +17,7 @@ namespace {
 
 Result<ReceiptList> read_receipt_list(cbor::Reader& reader) {
   constexpr std::size_t receipts_max = 4096;
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(receipts_max));
-  ReceiptList out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView receipt, reader.read_bytes(1, ranging::receipt_size_max));
-    out.emplace_back(receipt.begin(), receipt.end());
-  }
-  return out;
+  return authority::read_byte_strings(reader, receipts_max, ranging::receipt_size_max);
 }
 
 }  // namespace
@@ -37,7 +33,7 @@ Outcome<ReceiptList> fetch_beacon_receipts(const authority::AuthorityClient& ser
 Outcome<void> each_gpu_receipts(const authority::AuthorityClient& server,
                                 const TakeReceipts& take) {
   DAYMARK_TRY(const std::string list, fetch_chip_list(server, {}));
-  const auto gpus = listed_chips(nlohmann::json::parse(list, nullptr, false), {});
+  const auto gpus = listed_chips(parse_json(list).value_or(nullptr), {});
   std::map<ChipId, ReceiptList> by_chip;
   DAYMARK_CHECK(each_survey_row(server, "/statements", 0, [&](cbor::Reader row) -> Result<void> {
     DAYMARK_CHECK(row.enter_array_of(3));

@@ -52,11 +52,11 @@ Outcome<ChipHistory> fetch_chip_history(const authority::AuthorityClient& server
   DAYMARK_TRY(const std::string body, server.get("/chips/" + to_hex(chip.view())));
   ChipHistory out;
   DAYMARK_TRY(out.record, about(parse_json(body), "authority"));
-  if (!out.record.contains("orders") || !out.record["orders"].is_array()) {
+  if (!json_field(out.record, "orders").is_array()) {
     return refuse(errc::json_malformed, "authority", "orders");
   }
   for (nlohmann::json& item : out.record["orders"]) {
-    const std::string hash = required_text_field(item, "hash").value_or("");
+    const std::string hash = text_field(item, "hash");
     DAYMARK_TRY(governor::OrderParts message, server.message(hash));
     if (!trusted_charter) fetch_charter_of(message, server, charters);
     item["proof"] = proof_status(hash, message, charters);

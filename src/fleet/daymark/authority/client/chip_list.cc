@@ -17,51 +17,39 @@ namespace {
 
 constexpr Millis attestation_age_max = days(2);
 
-nlohmann::json listed_field(const nlohmann::json& object, const char* name) {
-  return object.is_object() ? object.value(name, nlohmann::json()) : nlohmann::json();
-}
-
-std::string listed_text(const nlohmann::json& object, const char* name) {
-  const nlohmann::json field = listed_field(object, name);
-  return field.is_string() ? sanitise(field.get<std::string>()) : std::string();
-}
-
-/// 0 if the field is missing.
-UnixMillis listed_time(const nlohmann::json& object, const char* name) {
-  return from_rfc3339(listed_text(object, name)).value_or(UnixMillis{});
-}
-
 void set_next_event(const nlohmann::json& item, UnixMillis now, ListedChip& out) {
-  const UnixMillis licence_end = listed_time(listed_field(item, "leaf"), "not_after");
+  const UnixMillis licence_end =
+      time_field(json_field(item, "leaf"), "not_after").value_or(UnixMillis{});
   if (licence_end > now)
     std::tie(out.next, out.next_at) = std::pair(NextEvent::licence_ends, licence_end);
-  const nlohmann::json suspension = listed_field(item, "suspension");
-  const UnixMillis from = listed_time(suspension, "from");
-  const UnixMillis attested = listed_time(listed_field(item, "attestation"), "earliest");
+  const nlohmann::json& suspension = json_field(item, "suspension");
+  const UnixMillis from = time_field(suspension, "from").value_or(UnixMillis{});
+  const UnixMillis attested =
+      time_field(json_field(item, "attestation"), "earliest").value_or(UnixMillis{});
   if (from > now) {
     std::tie(out.next, out.next_at) = std::pair(NextEvent::suspension_starts, from);
   } else if (from.value != 0 && (out.state == "suspended" || attested < from)) {
     // A GPU that has attested another state since then has ended its suspension early.
     out.next = NextEvent::suspension_ends;
-    out.next_at = listed_time(suspension, "until");
+    out.next_at = time_field(suspension, "until").value_or(UnixMillis{});
   }
 }
 
 ListedChip listed_chip(const nlohmann::json& item, UnixMillis now) {
   ListedChip out;
-  out.host = listed_text(item, "host");
-  out.name = listed_text(item, "name");
-  out.serial = listed_text(item, "serial");
-  out.id = listed_text(item, "chip");
-  if (listed_field(item, "released") == true) {
+  out.host = sanitise(text_field(item, "host"));
+  out.name = sanitise(text_field(item, "name"));
+  out.serial = sanitise(text_field(item, "serial"));
+  out.id = sanitise(text_field(item, "chip"));
+  if (json_field(item, "released") == true) {
     out.state = "released";
     return out;
   }
-  const nlohmann::json attestation = listed_field(item, "attestation");
-  out.state = listed_text(attestation, "state");
-  out.reason = listed_text(attestation, "reason");
-  out.denied = listed_text(item, "denial") == "denied";
-  const UnixMillis attested = listed_time(attestation, "latest");
+  const nlohmann::json& attestation = json_field(item, "attestation");
+  out.state = sanitise(text_field(attestation, "state"));
+  out.reason = sanitise(text_field(attestation, "reason"));
+  out.denied = text_field(item, "denial") == "denied";
+  const UnixMillis attested = time_field(attestation, "latest").value_or(UnixMillis{});
   if (attested.value != 0 && attested + attestation_age_max < now) out.silent_since = attested;
   set_next_event(item, now, out);
   return out;
@@ -102,7 +90,7 @@ Outcome<std::string> fetch_chip_list(const authority::AuthorityClient& server,
 
 std::vector<ListedChip> listed_chips(const nlohmann::json& list, UnixMillis now) {
   std::multimap<std::tuple<bool, bool, std::string, std::string>, ListedChip> sorted;
-  for (const nlohmann::json& item : listed_field(list, "items")) {
+  for (const nlohmann::json& item : json_field(list, "items")) {
     ListedChip chip = listed_chip(item, now);
     auto key = std::tuple(chip.state == "released", chip.host.empty(), natural_key(chip.host),
                           natural_key(chip.host.empty() ? chip.serial : chip.name));

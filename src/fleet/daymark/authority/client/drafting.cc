@@ -54,8 +54,8 @@ UnixMillis issue_time(const nlohmann::json& health, UnixMillis now) {
 
 Outcome<void> check_request(const OrderRequest& request, const order::Charter& charter) {
   if (request.kind == OrderKind::release && request.chips.empty()) {
-    return refuse(errc::usage_wrong, "--chip",
-                  "A release can't be undone, so you must name each GPU with --chip.");
+    return refuse(errc::usage_wrong, "--gpu",
+                  "A release can't be undone, so you must name each GPU with --gpu.");
   }
   if (request.ends_denials && request.kind != OrderKind::resume)
     return refuse(errc::usage_wrong, "--denials", "This option applies only to resume orders.");
@@ -109,7 +109,7 @@ Outcome<void> expire_with_appeal(const authority::AuthorityClient& server, const
   const Outcome<nlohmann::json> answer = fetch_json(server, "/appeals/" + to_hex(appeal));
   if (!answer && answer.error().error.code == errc::authority_not_found) return {};
   if (!answer) return std::unexpected(answer.error());
-  const auto term = from_rfc3339(required_text_field(*answer, "term").value_or(""));
+  const auto term = from_rfc3339(text_field(*answer, "term"));
   if (term && *term > times.issued) times.expires = std::min(times.expires, *term);
   return {};
 }
@@ -127,7 +127,7 @@ Outcome<order::Target> next_target(const ChipId& chip, const nlohmann::json& rec
 /// Each target has the first position of its stream.
 Outcome<order::ScopeContent> requested_scope(const OrderRequest& request) {
   if (request.chips.size() > order::targets_max) {
-    return refuse(errc::usage_wrong, "--chip",
+    return refuse(errc::usage_wrong, "--gpu",
                   "There are too many GPUs for one order. Split them across several orders.");
   }
   if (request.reason.empty()) {
@@ -171,7 +171,7 @@ std::vector<Byte> firmware_content(const FirmwareRelease& release) {
 Outcome<std::vector<Byte>> transfer_content(const authority::AuthorityClient& server,
                                             const OrderRequest& request) {
   if (request.chips.size() != 1) {
-    return refuse(errc::usage_wrong, "--chip", "A transfer order must name exactly one GPU.");
+    return refuse(errc::usage_wrong, "--gpu", "A transfer order must name exactly one GPU.");
   }
   DAYMARK_TRY(const order::Charter charter,
               about(order::parse_charter(request.new_charter), "--new-charter"));

@@ -50,7 +50,7 @@ TEST_F(DraftingTest, NamesTheOptionThatIsWrong) {
   request.reason.clear();
   EXPECT_EQ(refused_option(), "--reason");
   request.chips.resize(order::targets_max + 1);
-  EXPECT_EQ(refused_option(), "--chip");
+  EXPECT_EQ(refused_option(), "--gpu");
   request.until = world().now + days(30);
   EXPECT_EQ(refused_option(), "--until");
   request.kind = order::OrderKind::policy;
@@ -61,7 +61,7 @@ TEST_F(DraftingTest, NeverReleasesTheWholeFleet) {
   request.kind = order::OrderKind::release;
   EXPECT_EQ(refused_option(), "ok");
   request.chips.clear();
-  EXPECT_EQ(refused_option(), "--chip");
+  EXPECT_EQ(refused_option(), "--gpu");
 }
 
 }  // namespace

@@ -25,7 +25,7 @@ Outcome<Digest> find_order(const authority::AuthorityClient& server, std::string
   DAYMARK_TRY(const nlohmann::json list, about(parse_json(body), server.url()));
   std::vector<std::string> matches;
   for (const nlohmann::json& item : list["items"]) {
-    std::string hash = required_text_field(item, "hash").value_or("");
+    std::string hash = text_field(item, "hash");
     if (hash.starts_with(digits)) matches.push_back(std::move(hash));
   }
   if (matches.size() == 1)
@@ -37,31 +37,28 @@ Outcome<Digest> find_order(const authority::AuthorityClient& server, std::string
 }
 
 SubmittedOrder parse_submitted_order(const nlohmann::json& view) {
-  const auto text = [](const nlohmann::json& object, const char* name) {
-    return sanitise(required_text_field(object, name).value_or(""));
-  };
   SubmittedOrder out;
   if (!view.is_object()) return out;
-  out.binds_at = from_rfc3339(text(view, "binds_at")).value_or(UnixMillis{});
-  for (const nlohmann::json& chip : view.value("chips", nlohmann::json())) {
+  out.binds_at = time_field(view, "binds_at").value_or(UnixMillis{});
+  for (const nlohmann::json& chip : json_field(view, "chips")) {
     const auto id = from_hex_fixed<ChipId::size>(chip.is_string() ? chip.get<std::string>() : "");
     if (id) out.chips.push_back({*id});
   }
-  for (const nlohmann::json& appeal : view.value("appeals", nlohmann::json())) {
+  for (const nlohmann::json& appeal : json_field(view, "appeals")) {
     // The hash goes into a command that the reader may paste.
-    if (is_hash_prefix(text(appeal, "hash"))) out.appeal = text(appeal, "hash");
-    out.appeal_end = from_rfc3339(text(appeal, "term")).value_or(UnixMillis{});
+    if (is_hash_prefix(text_field(appeal, "hash"))) out.appeal = text_field(appeal, "hash");
+    out.appeal_end = time_field(appeal, "term").value_or(UnixMillis{});
   }
-  for (const nlohmann::json& event : view.value("life", nlohmann::json())) {
-    const std::string name = text(event, "event");
+  for (const nlohmann::json& event : json_field(view, "life")) {
+    const std::string name = text_field(event, "event");
     if (name == "confirmed") out.is_confirmed = true;
     if (name == "binding") out.takes_effect = true;
-    if (name == "ends") out.end = from_rfc3339(text(event, "at")).value_or(UnixMillis{});
+    if (name == "ends") out.end = time_field(event, "at").value_or(UnixMillis{});
   }
   out.ends_earlier_for_some = view.value("gpus_ending_earlier", nlohmann::json(0)) != 0;
-  out.latest_end = from_rfc3339(text(view, "latest_end")).value_or(out.end);
-  out.is_suspension = text(view, "kind") == "suspend" && out.end != UnixMillis{};
-  if (const auto hash = from_hex_fixed<sizeof(Digest)>(text(view, "confirmed_order")))
+  out.latest_end = time_field(view, "latest_end").value_or(out.end);
+  out.is_suspension = text_field(view, "kind") == "suspend" && out.end != UnixMillis{};
+  if (const auto hash = from_hex_fixed<sizeof(Digest)>(text_field(view, "confirmed_order")))
     out.confirmed_order = *hash;
   return out;
 }

@@ -18,15 +18,15 @@ Outcome<governor::OrderParts> latest_transfer(const authority::AuthorityClient& 
   DAYMARK_TRY(const std::string body, former.list("/orders"));
   DAYMARK_TRY(const auto document, about(parse_json(body), former.url()));
   std::string latest;
-  for (const auto& order : document.value("items", nlohmann::json::array())) {
-    const auto chips = order.value("chips", std::vector<std::string>());
-    const bool names_chip = std::ranges::find(chips, chip) != chips.end();
-    if (names_chip && order.value("kind", "") == "transfer") latest = order.value("hash", "");
+  for (const auto& order : json_field(document, "items")) {
+    const nlohmann::json& chips = json_field(order, "chips");
+    const bool names_chip = std::find(chips.begin(), chips.end(), chip) != chips.end();
+    if (names_chip && text_field(order, "kind") == "transfer") latest = text_field(order, "hash");
   }
   if (latest.empty()) {
     return refuse(errc::usage_wrong, chip,
                   "The former authority has no record of a transfer of this GPU. Check the chip ID "
-                  "and --from.");
+                  "and --former-authority.");
   }
   return former.message(latest);
 }

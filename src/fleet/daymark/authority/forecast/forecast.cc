@@ -4,8 +4,8 @@
 #include <ranges>
 #include <set>
 
+#include "daymark/authority/forecast/log_entries.h"
 #include "daymark/authority/forecast/order_events.h"
-#include "daymark/authority/forecast/references.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/time.h"
 

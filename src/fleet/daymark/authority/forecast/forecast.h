@@ -7,7 +7,7 @@
 
 #include <vector>
 
-#include "daymark/authority/forecast/recent_batches.h"
+#include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/authority/orders/order_desk.h"
 #include "daymark/authority/orders/order_life.h"

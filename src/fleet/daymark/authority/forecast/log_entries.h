@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <span>
+#include <string>
 #include <vector>
 
 #include "daymark/authority/orders/order_desk.h"
@@ -43,5 +44,13 @@ class LogEntries {
   std::map<Digest, std::vector<StoredAppeal>> appeals_by_order_;
   std::map<Digest, AppealedSuspension> suspension_by_appeal_;
 };
+
+// Orders that refer to an earlier entry of the log have no effect if that reference is wrong.
+
+/// Why no GPU would act on this confirmation if it were logged now, or on the list of restrictions
+/// that this amendment ends. It is empty if there is no such reason. Errors: those of the records
+/// and the parsers.
+[[nodiscard]] Outcome<std::string> wrong_reference(const LogEntries& log, const ParsedFile& parsed,
+                                                   UnixMillis now);
 
 }  // namespace daymark::authority::forecast

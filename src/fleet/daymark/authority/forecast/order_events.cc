@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/authority/orders/denial_index.h"
+#include "daymark/authority/orders/standing_restrictions.h"
 #include "daymark/order/geofence.h"
 
 namespace daymark::authority::forecast {

@@ -2,8 +2,9 @@
 
 #include "daymark/authority/forecast/forecast.h"
 #include "daymark/authority/forecast/log_entries.h"
+#include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/authority/protocol/errors.h"
-#include "daymark/authority/routes/routes_chips.h"
+#include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/order/check_order.h"
@@ -24,7 +25,7 @@ Sources sources_of(Authority& authority) {
 Outcome<std::string> name_of_slot(Authority& authority, std::uint64_t slot) {
   DAYMARK_TRY(const std::vector<ChipRecord> found, authority.records().chips_page({slot, 1}));
   if (found.empty()) return std::string();
-  DAYMARK_TRY(const ChipDetails details, chips::details_of(authority, found.front().chip));
+  DAYMARK_TRY(const ChipDetails details, ChipDirectory(authority).details(found.front().chip));
   return details.host.empty() ? to_hex(found.front().chip.view())
                               : details.host + "/" + details.name;
 }
@@ -101,7 +102,7 @@ Outcome<net::HttpResponse> finding_response(Authority& authority, const order::F
   DAYMARK_TRY(ForecastJson out, forecast_json(authority, forecast));
   out["ineffective"] = nullptr;
   out["submitted"] = stored.has_value();
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 }  // namespace
@@ -125,14 +126,14 @@ Outcome<net::HttpResponse> post_consequences(Authority& authority, const RouteCa
   DAYMARK_TRY(ForecastJson out, forecast_json(authority, forecast));
   out["ineffective"] = ineffective;
   out["submitted"] = stored.has_value();
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 Outcome<net::HttpResponse> future_response(Authority& authority, const ChipId& chip) {
   DAYMARK_TRY(const ChipRecord record, authority.chips().chip(chip));
   DAYMARK_TRY(const Forecast forecast, future_of(sources_of(authority), record));
   DAYMARK_TRY(const ForecastJson out, forecast_json(authority, forecast));
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 Outcome<void> add_outcome(Authority& authority, OrderFacts& facts) {

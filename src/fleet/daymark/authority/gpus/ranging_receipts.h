@@ -4,11 +4,34 @@
 #include <map>
 #include <vector>
 
-#include "daymark/authority/gpus/signature_group.h"
 #include "daymark/authority/orders/charter_chain.h"
+#include "daymark/cbor/cose.h"
+#include "daymark/lanes/verifier.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::authority {
+
+// Collects COSE_Sign1 signatures, so that a lanes::Verifier can verify them together.
+
+/// Accepts exactly the signatures that cbor::verify_sign1 does. It copies what it needs.
+class SignatureGroup {
+ public:
+  /// Returns the signature's index. Errors: errc::cose_signature if the message names another key.
+  [[nodiscard]] Result<std::size_t> add(const cbor::Sign1& message, std::string_view purpose,
+                                        const crypto::PublicKey& key);
+
+  /// Whether each signature is valid, by its index.
+  [[nodiscard]] std::vector<bool> verify(const lanes::Verifier& verifier) const;
+
+ private:
+  struct Entry {
+    crypto::PublicKey key;
+    std::vector<Byte> covered;
+    crypto::Signature signature;
+  };
+
+  std::vector<Entry> entries_;
+};
 
 /// Views the list that it came from.
 struct RangingReceipt {

@@ -2,11 +2,16 @@
 
 #include <algorithm>
 
-#include "daymark/authority/health/phrases_internal.h"
 #include "daymark/base/time.h"
 #include "daymark/order/charter_arithmetic.h"
 
 namespace daymark::authority {
+
+namespace phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/authority/health/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace phrase
 
 Translated Expiry::text(UnixMillis now) const {
   const std::string time = to_rfc3339(at);

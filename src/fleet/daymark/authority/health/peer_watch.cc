@@ -3,11 +3,16 @@
 #include <algorithm>
 #include <thread>
 
+#include <fmt/format.h>
+
 #include "daymark/base/error_table.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/log.h"
 #include "daymark/base/text.h"
+#include "daymark/crypto/ports.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/retry.h"
+#include "daymark/net/url.h"
 
 namespace daymark::authority {
 
@@ -50,6 +55,20 @@ Outcome<std::string> PeerWatch::request_cosignature(const std::string& url,
     write_log(LogLevel::warning, "authority", sanitise(describe(out.error())));
   }
   return out;
+}
+
+Outcome<std::string> fetch_peer_head(const std::string& peer_url, const std::string& origin,
+                                     const net::HttpLimits& limits) {
+  constexpr std::size_t short_id_digits = 16;
+  const std::string hash = to_hex(crypto::sha256(bytes_of(origin)));
+  std::string url = net::join_url(peer_url, hash + "/checkpoint");
+  DAYMARK_TRY(net::HttpResponse answer, net::http_get(url, limits));
+  if (answer.status == 404) {
+    url =
+        net::join_url(peer_url, fmt::format("log/{}/checkpoint", hash.substr(0, short_id_digits)));
+    DAYMARK_TRY(answer, net::http_get(url, limits));
+  }
+  return net::body_of(std::move(answer), url);
 }
 
 }  // namespace daymark::authority

@@ -7,6 +7,7 @@
 
 #include "daymark/base/mutex.h"
 #include "daymark/base/time.h"
+#include "daymark/net/http/http_client.h"
 #include "daymark/net/http/peer_results.h"
 #include "daymark/net/witness_client.h"
 
@@ -51,5 +52,13 @@ class PeerWatch {
   std::map<std::string, bool> answers_ DAYMARK_GUARDED_BY(mutex_);
   std::map<std::string, TickMillis> next_turns_ DAYMARK_GUARDED_BY(mutex_);
 };
+
+// Asks witnesses and mirrors for the newest head of a log that they cosigned.
+
+/// At `<origin hash>/checkpoint` (C2SP tlog-witness), else where mirrors of release 810b736 serve
+/// it. Nothing is verified. Errors: those of net::http_get and net::body_of.
+[[nodiscard]] Outcome<std::string> fetch_peer_head(const std::string& peer_url,
+                                                   const std::string& origin,
+                                                   const net::HttpLimits& limits = {});
 
 }  // namespace daymark::authority

@@ -3,18 +3,23 @@
 #include <algorithm>
 #include <map>
 #include <ranges>
+#include <vector>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include "daymark/authority/forecast/batch_summary.h"
 #include "daymark/authority/gpus/chip_directory.h"
-#include "daymark/authority/health/silent_hosts.h"
+#include "daymark/authority/health/problems.h"
 #include "daymark/authority/metering/summaries.h"
 #include "daymark/authority/storage/backup.h"
+#include "daymark/authority/storage/records.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 #include "daymark/base/timer.h"
+#include "daymark/cbor/cose.h"
+#include "daymark/governor/documents.h"
 #include "daymark/net/certificates.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/usage/billing/collection.h"
@@ -22,6 +27,63 @@
 namespace daymark::authority {
 
 namespace {
+
+// Finds the hosts whose GPUs have stopped attesting.
+
+/// A connected host attests every hour.
+constexpr Millis host_silence_max = hours(6);
+
+/// No order records a release at the charter's end, so only the GPU's own word shows it.
+bool attests_release(ByteView attestation) {
+  const Result<cbor::Sign1> message = cbor::parse_sign1(attestation);
+  if (!message) return false;
+  const Result<governor::Attestation> claims = governor::parse_attestation(message->payload);
+  return claims && claims->standing == governor::Standing::released;
+}
+
+/// Maps each host to the oldest of its GPUs' last attestations.
+using SilenceByHost = std::map<std::string, UnixMillis>;
+
+Outcome<void> add_silent_gpus(Records& records, std::span<const Document> attestations,
+                              SilenceByHost& out) {
+  std::vector<ChipId> ids;
+  std::ranges::transform(attestations, std::back_inserter(ids), &Document::chip);
+  DAYMARK_TRY(const std::vector<HeldChip> held, records.chips_among(ids));
+  DAYMARK_TRY(const auto names, records.documents_among(DocumentKind::gpu_name, ids));
+  std::map<ChipId, std::string> hosts;
+  for (const HeldChip& one : held)
+    if (!one.chip.released) hosts[one.chip.chip] = to_hex(one.chip.chip.view());
+  for (const Document& name : names) {
+    const std::string_view label = text_of(name.body);
+    if (hosts.contains(name.chip)) hosts[name.chip] = label.substr(0, label.find('/'));
+  }
+  for (const Document& one : attestations) {
+    if (!hosts.contains(one.chip)) continue;
+    UnixMillis& since = out.try_emplace(hosts[one.chip], one.received).first->second;
+    since = std::min(since, one.received);
+  }
+  return {};
+}
+
+/// The longest silent comes first. GPUs that are released or have never attested do not count. It
+/// reads every attestation. Errors: those of the records.
+Outcome<std::vector<SilentHost>> find_silent_hosts(Records& records, UnixMillis now) {
+  constexpr std::size_t at_once = 512;
+  DAYMARK_TRY(std::vector<Document> old, records.documents_of_all(DocumentKind::attestation));
+  std::erase_if(old, [&](const Document& one) {
+    return now - one.received < host_silence_max || attests_release(one.body);
+  });
+  SilenceByHost hosts;
+  for (std::size_t first = 0; first < old.size(); first += at_once) {
+    const auto some = std::span(old).subspan(first, std::min(at_once, old.size() - first));
+    DAYMARK_CHECK(add_silent_gpus(records, some, hosts));
+  }
+  std::vector<SilentHost> out;
+  for (const auto& [host, since] : hosts)
+    out.push_back({host, since});
+  std::ranges::stable_sort(out, {}, &SilentHost::since);
+  return out;
+}
 
 using Problems = std::vector<Problem>;
 

@@ -7,11 +7,11 @@
 #include <set>
 #include <string>
 
-#include "daymark/authority/orders/denial_index.h"
 #include "daymark/authority/orders/due_orders.h"
 #include "daymark/authority/orders/order_check.h"
-#include "daymark/authority/orders/order_history.h"
+#include "daymark/authority/orders/order_index.h"
 #include "daymark/authority/orders/publisher.h"
+#include "daymark/authority/orders/standing_restrictions.h"
 #include "daymark/authority/protocol/feed.h"
 #include "daymark/base/mutex.h"
 #include "daymark/base/time.h"

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/access/key_login.h"
-#include "daymark/authority/forecast/references.h"
+#include "daymark/authority/forecast/log_entries.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/cbor/encode.h"

@@ -2,16 +2,77 @@
 
 #include <algorithm>
 #include <deque>
+#include <vector>
 
-#include "daymark/authority/postgres/leaf_pages_internal.h"
+#include <fmt/format.h>
+
+#include "daymark/authority/licences/leaf_archive.h"
+#include "daymark/authority/licences/leaf_nodes.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/mutex.h"
+#include "daymark/tlog/frontier.h"
 #include "daymark/tlog/tiles.h"
 
 namespace daymark::authority::postgres {
 
 namespace {
+
+// A batch's tree in two storeys: pages of 64 leaves, and a tree of the pages' hashes. Trees split
+// at powers of two (RFC 9162 §2.1.1), so a leaf's path is that in its page, then that of its page.
+
+constexpr std::uint64_t leaves_a_page = 64;
+
+/// The tree above the pages; takes a byte of memory for each leaf.
+class PageTree {
+ public:
+  void add_page(const Digest& hash);
+
+  [[nodiscard]] Digest root() const { return edge_.root(); }
+
+  /// The leaves of a page as stored, each with its path to root() if that is wanted. Errors:
+  /// errc::authority_leaves_damaged where they are not what the page's hash covers.
+  [[nodiscard]] Outcome<std::vector<ArchivedLeaf>> open_page(std::uint64_t page, ByteView stored,
+                                                             bool with_paths) const;
+
+ private:
+  tlog::Frontier edge_{tlog::batch_tree};
+  std::vector<Digest> nodes_;  ///< in the order of their completion
+};
+
+void PageTree::add_page(const Digest& hash) {
+  const std::span<const Digest> completed = edge_.append(hash);
+  nodes_.insert(nodes_.end(), completed.begin(), completed.end());
+}
+
+Outcome<std::vector<ArchivedLeaf>> PageTree::open_page(std::uint64_t page, ByteView stored,
+                                                       bool with_paths) const {
+  const auto damaged = [page] {
+    return refuse(errc::authority_leaves_damaged, fmt::format("leaf_pages, page {}", page));
+  };
+  const Result<std::vector<ByteView>> leaves = tlog::parse_entries(stored);
+  if (!leaves || leaves->empty() || page >= edge_.size().value) return damaged();
+  std::vector<Digest> hashes;
+  std::vector<ArchivedLeaf> out;
+  for (const ByteView leaf : *leaves) {
+    hashes.push_back(tlog::hash_leaf(leaf, tlog::batch_tree));
+    out.push_back({{leaf.begin(), leaf.end()}, {page * leaves_a_page + out.size()}, {}});
+  }
+  const StoredNode above = [this](unsigned level, std::uint64_t position) -> Outcome<Digest> {
+    return nodes_[tlog::completion_of(level, position)];
+  };
+  // A range that is its whole tree asks for no stored node.
+  DAYMARK_TRY(RangePaths within, paths_around({{0}, hashes}, {hashes.size()}, {}));
+  if (within.root != nodes_[tlog::completion_of(0, page)]) return damaged();
+  if (!with_paths) return out;
+  DAYMARK_TRY(const RangePaths beyond,
+              paths_around({{page}, {&within.root, 1}}, edge_.size(), above));
+  for (std::size_t i = 0; i < out.size(); ++i) {
+    out[i].path = std::move(within.paths[i]);
+    out[i].path.insert(out[i].path.end(), beyond.paths[0].begin(), beyond.paths[0].end());
+  }
+  return out;
+}
 
 /// Bytes of leaves that go into one transaction, and pages that one query fetches.
 constexpr std::size_t leaf_bytes_at_once = 1UL << 20;

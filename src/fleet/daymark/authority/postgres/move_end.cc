@@ -3,7 +3,7 @@
 #include "daymark/authority/postgres/requests.h"
 #include "daymark/authority/postgres/state.h"
 #include "daymark/authority/protocol/grants.h"
-#include "daymark/authority/storage/move_end_internal.h"
+#include "daymark/authority/storage/move_internal.h"
 
 namespace daymark::authority {
 

@@ -2,11 +2,17 @@
 
 #include <atomic>
 #include <chrono>
+#include <memory>
+#include <optional>
+#include <string>
 #include <thread>
 
+#include <fmt/format.h>
+
+#include "daymark/authority/authority.h"
 #include "daymark/authority/postgres/forward.h"
 #include "daymark/authority/postgres/grants.h"
-#include "daymark/authority/postgres/leader_internal.h"
+#include "daymark/authority/postgres/lease.h"
 #include "daymark/authority/postgres/leaves.h"
 #include "daymark/authority/postgres/log_files.h"
 #include "daymark/authority/postgres/records.h"
@@ -14,15 +20,133 @@
 #include "daymark/authority/postgres/state.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/errors.h"
+#include "daymark/authority/service.h"
 #include "daymark/authority/trouble_internal.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/log.h"
+#include "daymark/base/mutex.h"
 #include "daymark/store/postgres_listener.h"
 
 namespace daymark::authority::postgres {
 
 namespace {
+
+// Opens the log when a replica gains the lease, and closes it when the replica loses it.
+
+/// All outlive the Leader.
+struct LeaderParts {
+  Lease& lease;
+  Session& records;  ///< the authority's
+  Session& log;      ///< the log's own, so that reading it whole holds up no renewal
+  Authority& authority;
+  tlog::NoteSigner signer;
+};
+
+/// `step` is for one thread; all else is safe from several.
+class Leader {
+ public:
+  explicit Leader(LeaderParts parts) : parts_(std::move(parts)) {}
+
+  /// Follows the lease. Errors: why the log did not open; the term is given up then.
+  [[nodiscard]] Outcome<void> step();
+
+  /// Whether the log is open under a lease that is kept.
+  [[nodiscard]] bool leads() const;
+
+  /// A published head of the log. A database that has lost it, by a restore or a standby that
+  /// lagged, is refused with errc::log_behind when this replica comes to lead.
+  void remember(TreeSize size, std::string_view checkpoint);
+
+ private:
+  [[nodiscard]] Outcome<void> open(const LeaseToken& token);
+  void close();
+  [[nodiscard]] bool holds(const LeaseToken& token) const;
+  [[nodiscard]] std::optional<LeaseToken> opened() const;
+
+  LeaderParts parts_;
+  mutable Mutex mutex_;  ///< It is acquired after Authority::lock().
+  std::optional<LeaseToken> opened_ DAYMARK_GUARDED_BY(mutex_);
+  TreeSize newest_size_ DAYMARK_GUARDED_BY(mutex_);
+  std::string newest_head_ DAYMARK_GUARDED_BY(mutex_);
+};
+
+Outcome<void> Leader::step() {
+  if (const std::optional<LeaseToken> token = opened()) {
+    if (holds(*token)) return {};
+    close();
+    parts_.lease.abandon(*token);
+    write_log(LogLevel::warning, "authority", "this replica is no longer the leader");
+  }
+  const LeaseView lease = parts_.lease.view();
+  if (!lease.token) return {};
+  Outcome<void> done = open(*lease.token);
+  if (done) {
+    write_log(LogLevel::info, "authority",
+              fmt::format("this replica is the leader for term {}", lease.term));
+  } else {
+    close();
+    parts_.lease.abandon(*lease.token);
+  }
+  return done;
+}
+
+bool Leader::leads() const {
+  const std::optional<LeaseToken> token = opened();
+  return token && holds(*token) && parts_.lease.view().is_alive;
+}
+
+void Leader::remember(TreeSize size, std::string_view checkpoint) {
+  const MutexLock lock(mutex_);
+  if (size <= newest_size_) return;
+  newest_size_ = size;
+  newest_head_ = checkpoint;
+}
+
+Outcome<void> Leader::open(const LeaseToken& token) {
+  Session& session = parts_.log;
+  session.lead(token);
+  DAYMARK_CHECK(remove_unfinished_leaves(session));
+  const tlog::NoteSigner& signer = parts_.signer;
+  DAYMARK_TRY(
+      tlog::LogStore log,
+      open_or_create_log(
+          *records_in(session),
+          [&] { return tlog::LogStore::open_on(log_files_in(session), signer, log_fold_bytes); },
+          [&] {
+            return tlog::LogStore::create_on(log_files_in(session), signer, log_fold_bytes);
+          }));
+  Authority& authority = parts_.authority;
+  const auto routes_wait = authority.lock();
+  parts_.records.lead(token);
+  authority.publisher().replace_log(std::move(log));
+  authority.issues().forget();
+  DAYMARK_CHECK(authority.publisher().check_cosigned_head());
+  const MutexLock lock(mutex_);
+  if (!newest_head_.empty()) DAYMARK_CHECK(authority.publisher().hear_head(newest_head_));
+  opened_ = token;
+  return {};
+}
+
+void Leader::close() {
+  const auto routes_wait = parts_.authority.lock();
+  parts_.authority.publisher().replace_log(std::nullopt);
+  parts_.records.lead(std::nullopt);
+  parts_.log.lead(std::nullopt);
+  const MutexLock lock(mutex_);
+  opened_.reset();
+}
+
+bool Leader::holds(const LeaseToken& token) const {
+  return parts_.lease.view().token == token && parts_.records.token() == token &&
+         parts_.log.token() == token;
+}
+
+std::optional<LeaseToken> Leader::opened() const {
+  const MutexLock lock(mutex_);
+  return opened_;
+}
 
 constexpr Millis step_period{100};
 /// A request outlasts the change of a leader that was killed.

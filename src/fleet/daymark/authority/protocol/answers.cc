@@ -1,5 +1,6 @@
 #include "daymark/authority/protocol/answers.h"
 
+#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"
 #include "daymark/cbor/encode.h"
@@ -100,12 +101,8 @@ Result<FindingParts> parse_finding_answer(ByteView body) {
 Result<FeedAnswer> parse_feed_answer(ByteView body) {
   cbor::Reader reader(body);
   DAYMARK_CHECK(reader.enter_array_of(2));
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(feed_max));
   FeedAnswer out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(governor::OrderParts parts, read_order_parts(reader));
-    out.orders.push_back(std::move(parts));
-  }
+  DAYMARK_CHECK(read_list(reader, feed_max, read_order_parts, out.orders));
   DAYMARK_TRY(out.next, read_position(reader));
   DAYMARK_CHECK(reader.expect_end());
   return out;
@@ -171,9 +168,7 @@ Result<ListAnswer> parse_list_answer(const std::string& body) {
 std::string error_sentence(const std::string& body) {
   const auto document = parse_json(body);
   if (!document) return body;
-  const auto error = required_field(*document, "error");
-  if (!error) return body;
-  return required_text_field(**error, "text").value_or(body);
+  return required_text_field(json_field(*document, "error"), "text").value_or(body);
 }
 
 }  // namespace daymark::authority

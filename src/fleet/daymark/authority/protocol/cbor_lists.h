@@ -29,6 +29,18 @@ template <class Item, class Read>
   return ok();
 }
 
+/// Copies an array of at most `most` byte strings of 1 to `size_max` bytes. Errors: errc::cbor_*.
+[[nodiscard]] inline Result<std::vector<std::vector<Byte>>> read_byte_strings(
+    cbor::Reader& reader, std::size_t most, std::size_t size_max) {
+  DAYMARK_TRY(const std::size_t count, reader.enter_array(most));
+  std::vector<std::vector<Byte>> out;
+  for (std::size_t i = 0; i < count; ++i) {
+    DAYMARK_TRY(const ByteView item, reader.read_bytes(1, size_max));
+    out.emplace_back(item.begin(), item.end());
+  }
+  return out;
+}
+
 [[nodiscard]] inline std::vector<Byte> print_byte_strings(
     const std::vector<std::vector<Byte>>& items) {
   return cbor::encode(

@@ -63,8 +63,8 @@ Result<Grant> grant_of(const nlohmann::json& item) {
   DAYMARK_TRY(out.granted, from_rfc3339(granted));
   DAYMARK_TRY(const std::string hash, required_text_field(item, "sha256"));
   DAYMARK_TRY(out.hash, from_hex_fixed<32>(hash));
-  out.granted_by = required_text_field(item, "granted_by").value_or("");
-  out.scope.purpose = purpose_named(required_text_field(item, "purpose").value_or(""));
+  out.granted_by = text_field(item, "granted_by");
+  out.scope.purpose = purpose_named(text_field(item, "purpose"));
   if (const auto uses = item.find("uses"); uses != item.end()) {
     if (!uses->is_number_unsigned()) return fail(errc::authority_grants_malformed);
     out.uses = uses->get<std::uint32_t>();

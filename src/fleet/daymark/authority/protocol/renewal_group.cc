@@ -2,6 +2,7 @@
 
 #include <limits>
 
+#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/reader.h"
@@ -32,7 +33,7 @@ Result<RenewalVerdict> read_verdict(cbor::Reader& in) {
   return RenewalVerdict(fail(static_cast<Errc>(number)));
 }
 
-void put_verdict(const RenewalVerdict& verdict, cbor::Writer& out) {
+void put_verdict(cbor::Writer& out, const RenewalVerdict& verdict) {
   if (verdict) return out.put_bytes(*verdict);
   out.put_unsigned(static_cast<ErrorNumber>(verdict.error().code));
 }
@@ -65,11 +66,8 @@ Result<std::vector<ByteView>> parse_renewal_group(ByteView body) {
 }
 
 std::vector<Byte> print_renewal_group(std::span<const ByteView> requests) {
-  return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(requests.size());
-    for (const ByteView request : requests)
-      out.put_bytes(request);
-  });
+  return cbor::encode(
+      [&](cbor::Writer& out) { put_list(out, requests, &cbor::Writer::put_bytes); });
 }
 
 Result<std::vector<RenewalVerdict>> parse_renewal_answer(ByteView body) {
@@ -85,11 +83,7 @@ Result<std::vector<RenewalVerdict>> parse_renewal_answer(ByteView body) {
 }
 
 std::vector<Byte> print_renewal_answer(std::span<const RenewalVerdict> verdicts) {
-  return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(verdicts.size());
-    for (const RenewalVerdict& verdict : verdicts)
-      put_verdict(verdict, out);
-  });
+  return cbor::encode([&](cbor::Writer& out) { put_list(out, verdicts, put_verdict); });
 }
 
 }  // namespace daymark::authority

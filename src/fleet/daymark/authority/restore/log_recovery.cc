@@ -212,7 +212,7 @@ Outcome<void> LogRecovery::check_complete() const {
     if (one.head.size > tree.size()) {
       return refuse(errc::log_behind, one.holder,
                     fmt::format("it has a checkpoint of {} entries, but only {} could be fetched "
-                                "and verified. Name a mirror that has the rest with --mirror",
+                                "and verified. Name a mirror that has the rest with --mirror-url",
                                 one.head.size.value, tree.size().value));
     }
     if (tree.head_at(one.head.size) != one.head) {

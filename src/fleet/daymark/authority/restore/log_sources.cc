@@ -1,5 +1,3 @@
-#include "daymark/authority/restore/log_sources.h"
-
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
@@ -7,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/restore/log_recovery.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/net/url.h"

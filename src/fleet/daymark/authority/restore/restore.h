@@ -1,15 +1,43 @@
 // Restores an authority's directory from a backup, and catches up with its witnesses and mirrors.
 #pragma once
 
+#include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
-#include "daymark/authority/restore/record_recovery.h"
+#include "daymark/authority/restore/log_recovery.h"
 #include "daymark/authority/storage/backup.h"
 #include "daymark/base/time.h"
+#include "daymark/crypto/ports.h"
 
 namespace daymark::authority {
+
+// The log contains orders and findings only in sealed form (PROTOCOL §8), so restoring them needs
+// a party. The party either lends its key or opens the entries on its own machine.
+
+/// The files of sealed and of opened entries are both a CBOR array of byte strings.
+[[nodiscard]] std::vector<Byte> print_entry_file(const LogEntries& entries);
+/// Errors: errc::cbor_*.
+[[nodiscard]] Result<LogEntries> parse_entry_file(ByteView file);
+
+/// Turns log entries back into order files and finding files.
+class EntryOpener {
+ public:
+  void add_key(const crypto::ExchangeSecretKey& key) { keys_.push_back(key); }
+
+  /// Adds a result of open() from another machine. Its content is checked against its commitment.
+  /// Errors: those of parse_order_file.
+  [[nodiscard]] Result<void> add_opened(ByteView file);
+
+  /// Empty if no key fits and the entry was not opened elsewhere.
+  [[nodiscard]] std::optional<std::vector<Byte>> open(ByteView entry) const;
+
+ private:
+  std::vector<crypto::ExchangeSecretKey> keys_;
+  std::map<Digest, std::vector<Byte>> opened_;  ///< By the hash of the entry.
+};
 
 struct RestoreRequest {
   std::string directory;      ///< The authority's directory. It may be missing.
@@ -21,6 +49,17 @@ struct RestoreRequest {
   /// Continue although some witnesses or mirrors of the charter in force do not respond.
   bool skip_unreachable = false;
   OpenLogSource open_source = open_log_source;
+};
+
+struct RecoveredRecords {
+  std::map<std::string, std::uint64_t> counts;  ///< By kind of order, "appeal" or "finding".
+  std::uint64_t lost_batches = 0;               ///< Licence batches whose leaves are gone.
+  /// The indexes of entries for which no quorum of cosignatures was found.
+  std::vector<std::uint64_t> unproven;
+  /// The indexes of orders whose first proof is gone, so that their logged time is now later.
+  std::vector<std::uint64_t> proven_later;
+  /// The entries that could not be opened. If there are any, the records are incomplete.
+  LogEntries sealed;
 };
 
 struct RestoreReport {

@@ -1,8 +1,6 @@
-#include "daymark/authority/restore/sealed_entries.h"
-
 #include "daymark/authority/orders/logged_order.h"
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/authority/protocol/cbor_lists.h"
+#include "daymark/authority/restore/restore.h"
 #include "daymark/order/finding.h"
 #include "daymark/order/open_content.h"
 
@@ -33,21 +31,12 @@ Result<std::vector<Byte>> entry_of_file(ByteView file) {
 }  // namespace
 
 std::vector<Byte> print_entry_file(const LogEntries& entries) {
-  return cbor::encode([&](cbor::Writer& writer) {
-    writer.open_array(entries.size());
-    for (const std::vector<Byte>& entry : entries)
-      writer.put_bytes(entry);
-  });
+  return print_byte_strings(entries);
 }
 
 Result<LogEntries> parse_entry_file(ByteView file) {
   cbor::Reader reader(file);
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(file.size()));
-  LogEntries out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView entry, reader.read_bytes(1, order::order_file_size_max));
-    out.emplace_back(entry.begin(), entry.end());
-  }
+  DAYMARK_TRY(LogEntries out, read_byte_strings(reader, file.size(), order::order_file_size_max));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }

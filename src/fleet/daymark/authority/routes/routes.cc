@@ -8,7 +8,6 @@
 
 #include "daymark/authority/forecast/routes.h"
 #include "daymark/authority/gpus/chip_directory.h"
-#include "daymark/authority/metering/routes.h"
 #include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/orders/order_streams.h"
 #include "daymark/authority/protocol/answers.h"
@@ -17,8 +16,6 @@
 #include "daymark/authority/protocol/proposal.h"
 #include "daymark/authority/protocol/renewal_group.h"
 #include "daymark/authority/protocol/sync_message.h"
-#include "daymark/authority/routes/paging_internal.h"
-#include "daymark/authority/routes/routes_chips.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/routes/views.h"
 #include "daymark/base/error_table.h"
@@ -29,21 +26,17 @@
 #include "daymark/net/errors.h"
 #include "daymark/order/errors.h"
 #include "daymark/tlog/errors.h"
+#include "daymark/usage/billing/ledger_head.h"
 
 namespace daymark::authority {
 
 namespace {
 
-using joining::cbor_response;
 using net::HttpResponse;
 using RouteJson = nlohmann::ordered_json;
 
 /// Most items of one answer.
 constexpr std::uint64_t feed_page_max = 256;
-
-HttpResponse json(const RouteJson& document) {
-  return net::json_response(200, print_json(document));
-}
 
 template <std::size_t N>
 Outcome<ByteArray<N>> hex_argument(std::string_view text) {
@@ -137,7 +130,7 @@ Outcome<HttpResponse> post_order(Authority& authority, const RouteCall& call) {
     out["steps_us"] = {
         {"append", times.append_us}, {"sign", times.sign_us}, {"cosign", times.cosign_us}};
   }
-  return json(out);
+  return json_response(out);
 }
 
 Outcome<HttpResponse> get_orders(Authority& authority, const RouteCall& call) {
@@ -186,11 +179,11 @@ Outcome<HttpResponse> get_order_appeals(Authority& authority, const RouteCall& c
 Outcome<HttpResponse> appeal_response(Authority& authority, const StoredAppeal& appeal) {
   const DatedCharter& then = authority.orders().charters().in_force(appeal.logged_at);
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(then.encoded), "charter"));
-  return json({{"hash", to_hex(appeal.hash)},
-               {"order", to_hex(appeal.order)},
-               {"index", appeal.index.value},
-               {"logged_at", to_rfc3339(appeal.logged_at)},
-               {"term", to_rfc3339(appeal.logged_at + charter.bounds.appeal)}});
+  return json_response({{"hash", to_hex(appeal.hash)},
+                        {"order", to_hex(appeal.order)},
+                        {"index", appeal.index.value},
+                        {"logged_at", to_rfc3339(appeal.logged_at)},
+                        {"term", to_rfc3339(appeal.logged_at + charter.bounds.appeal)}});
 }
 
 Outcome<HttpResponse> post_appeal(Authority& authority, const RouteCall& call) {
@@ -308,7 +301,8 @@ Outcome<HttpResponse> get_open_draft(Authority& authority, const RouteCall& call
 
 Outcome<HttpResponse> post_open_draft(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const GatheredSignatures gathered, authority.issues().add(body_of(call)));
-  return json({{"signatures", gathered.signatures}, {"accepted", gathered.accepted.has_value()}});
+  return json_response(
+      {{"signatures", gathered.signatures}, {"accepted", gathered.accepted.has_value()}});
 }
 
 /// Operators and signers see drafts; to others a batch is there once its order is public.
@@ -373,12 +367,11 @@ Outcome<HttpResponse> get_future(Authority& authority, const RouteCall& call) {
 
 Outcome<HttpResponse> post_verdict(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto document, about(parse_json(call.request->body), "verdict"));
-  const bool named =
-      document.is_object() && document.contains("chip") && document["chip"].is_string();
+  const Result<std::string> named = required_text_field(document, "chip");
   if (!named) return refuse(errc::json_malformed, "verdict", "chip");
-  DAYMARK_TRY(const ChipId chip, chip_argument(document["chip"].get<std::string>()));
+  DAYMARK_TRY(const ChipId chip, chip_argument(*named));
   DAYMARK_CHECK(authority.chips().take_verdict(chip, body_of(call)));
-  return json({{"stored", true}});
+  return json_response({{"stored", true}});
 }
 
 Outcome<HttpResponse> post_chip(Authority& authority, const RouteCall& call) {
@@ -386,7 +379,7 @@ Outcome<HttpResponse> post_chip(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const order::Charter former,
               about(order::parse_charter(handover.charter), "charter"));
   DAYMARK_TRY(const ChipRecord chip, authority.orders().take_in(handover.transfer, former));
-  return json({{"chip", to_hex(chip.chip.view())}, {"slot", chip.slot}});
+  return json_response({{"chip", to_hex(chip.chip.view())}, {"slot", chip.slot}});
 }
 
 Outcome<HttpResponse> get_chips(Authority& authority, const RouteCall& call) {
@@ -508,7 +501,7 @@ constexpr auto table = std::to_array<Route>({
     {"GET", "/standings", parties | readers, survey::get_standings},
     {"GET", "/enrolments", parties | readers, survey::get_enrolments},
     {"GET", "/statements", readers, survey::get_statements},
-    {"GET", "/usage", readers, survey::get_usage},
+    {"GET", "/usage", readers, metering::get_usage},
     {"GET", "/memberships", parties | readers, metering::get_memberships},
     {"GET", "/usage/collection", agents | parties | readers, metering::get_collection},
     {"POST", "/usage/collection", agents | parties, metering::post_collection, statement_max,
@@ -544,29 +537,6 @@ std::string_view take_part(std::string_view& rest) {
 }
 
 }  // namespace
-
-void put_message(cbor::Writer& writer, const HandedOrder& order) {
-  writer.open_array(4);
-  writer.put_bytes(order.envelope);
-  writer.put_text(order.proof);
-  writer.put_bytes(order.salt);
-  writer.put_bytes(order.content);
-}
-
-void put_leaf_proof(cbor::Writer& writer, const LeafRecord& leaf) {
-  writer.put_bytes(leaf.leaf);
-  writer.put_unsigned(leaf.index.value);
-  writer.open_array(leaf.path.size());
-  for (const Digest& node : leaf.path)
-    writer.put_bytes(node);
-}
-
-HttpResponse joining::cbor_response(ByteView bytes) {
-  return {.status = 200,
-          .content_type = "application/cbor",
-          .body = std::string(text_of(bytes)),
-          .headers = {}};
-}
 
 std::span<const Route> routes() {
   return table;

@@ -1,5 +1,3 @@
-#include "daymark/authority/routes/routes_chips.h"
-
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/authority/gpus/retirements.h"
 #include "daymark/authority/orders/denial_cases.h"
@@ -24,11 +22,6 @@ Outcome<void> store_gate_status(Authority& authority, const ChipId& chip, GateSt
   if (!stored.empty() && text_of(stored.front().body) == name) return {};
   return records.put_document(
       {DocumentKind::gate_status, chip, {}, {name.begin(), name.end()}, authority.clock().now()});
-}
-
-/// Serial numbers come from other machines, and need not be UTF-8.
-net::HttpResponse chips_response(const ChipsJson& document) {
-  return net::json_response(200, print_json(document));
 }
 
 /// PROTOCOL §12.7: an agent's credential is for one GPU, for its host's GPUs, or for any.
@@ -82,10 +75,6 @@ Outcome<DenialCase> take_case_file(Authority& authority, DenialCases& cases,
 
 }  // namespace
 
-Outcome<ChipDetails> details_of(Authority& authority, const ChipId& chip) {
-  return ChipDirectory(authority).details(chip);
-}
-
 Outcome<net::HttpResponse> get_names(Authority& authority, const RouteCall& call) {
   const std::string text = net::query_value(call.request->query, "find").value_or("");
   const std::string host = net::query_value(call.request->query, "host").value_or("");
@@ -106,7 +95,7 @@ Outcome<net::HttpResponse> get_names(Authority& authority, const RouteCall& call
                      {"credential", one.credential}});
     add_details(one.details, items.back());
   }
-  return chips_response({{"items", items}, {"more", has_more}});
+  return json_response({{"items", items}, {"more", has_more}});
 }
 
 Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& call) {
@@ -139,7 +128,7 @@ Outcome<net::HttpResponse> post_names(Authority& authority, const RouteCall& cal
       DAYMARK_CHECK(directory.record_gate_opening(chip, *report.gate_opening));
     if (gate) DAYMARK_CHECK(store_gate_status(authority, chip, *gate));
   }
-  return chips_response({{"stored", known.size()}, {"unknown", unknown}});
+  return json_response({{"stored", known.size()}, {"unknown", unknown}});
 }
 
 Outcome<net::HttpResponse> get_denials(Authority& authority, const RouteCall& /*call*/) {
@@ -147,7 +136,7 @@ Outcome<net::HttpResponse> get_denials(Authority& authority, const RouteCall& /*
   DAYMARK_TRY(const std::vector<DenialCase> cases, desk.all());
   ChipsJson items = ChipsJson::array();
   std::ranges::transform(cases, std::back_inserter(items), case_json);
-  return chips_response({{"items", items}});
+  return json_response({{"items", items}});
 }
 
 Outcome<net::HttpResponse> get_denial(Authority& authority, const RouteCall& call) {
@@ -160,7 +149,7 @@ Outcome<net::HttpResponse> get_denial(Authority& authority, const RouteCall& cal
   DAYMARK_TRY(DenialCases cases, cases_of(authority));
   DAYMARK_TRY(const auto found, cases.find({chip}, id));
   if (!found) return refuse(errc::authority_not_found, name);
-  return joining::cbor_response(print_case(*found));
+  return cbor_response(print_case(*found));
 }
 
 Outcome<net::HttpResponse> post_denial(Authority& authority, const RouteCall& call) {
@@ -168,14 +157,14 @@ Outcome<net::HttpResponse> post_denial(Authority& authority, const RouteCall& ca
   DAYMARK_TRY(const auto before, cases.active());
   DAYMARK_TRY(const DenialCase taken, take_case_file(authority, cases, call));
   if (taken.state == CaseState::denied && !before.contains(taken.chip)) authority.issues().hurry();
-  return chips_response(case_json(taken));
+  return json_response(case_json(taken));
 }
 
 Outcome<net::HttpResponse> post_restoration(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto chip, id_in_body<ChipId::size>(call, "chip"));
   DAYMARK_CHECK(authority.chips().chip({chip}));
   DAYMARK_TRY(DenialCases cases, cases_of(authority));
-  DAYMARK_TRY(const ChipDetails details, details_of(authority, {chip}));
+  DAYMARK_TRY(const ChipDetails details, ChipDirectory(authority).details({chip}));
   if (details.denial_period) {
     return refuse(errc::authority_role_denied, to_hex(chip),
                   "only the parties that may sign a resume order can end a denial; run `daymark "
@@ -183,13 +172,13 @@ Outcome<net::HttpResponse> post_restoration(Authority& authority, const RouteCal
   }
   DAYMARK_TRY(const bool removed, cases.remove({chip}));
   if (removed) authority.issues().hurry();
-  return chips_response({{"chip", to_hex(chip)}, {"removed", removed}});
+  return json_response({{"chip", to_hex(chip)}, {"removed", removed}});
 }
 
 Outcome<net::HttpResponse> post_retirement(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto id, id_in_body<8>(call, "credential"));
   DAYMARK_TRY(const std::size_t count, schedule_retirement(authority, to_hex(id)));
-  return chips_response({{"credential", to_hex(id)}, {"chips", count}});
+  return json_response({{"credential", to_hex(id)}, {"chips", count}});
 }
 
 }  // namespace daymark::authority::chips

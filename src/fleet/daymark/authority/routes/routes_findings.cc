@@ -14,7 +14,7 @@ Outcome<net::HttpResponse> post_finding(Authority& authority, const RouteCall& c
   const nlohmann::ordered_json out{{"hash", to_hex(finding.hash)},
                                    {"index", finding.index.value},
                                    {"logged_at", to_rfc3339(finding.logged_at)}};
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 Outcome<net::HttpResponse> get_finding(Authority& authority, const RouteCall& call) {
@@ -22,7 +22,7 @@ Outcome<net::HttpResponse> get_finding(Authority& authority, const RouteCall& ca
   DAYMARK_TRY(const Digest hash, about(from_hex_fixed<32>(name), name));
   DAYMARK_TRY(const auto finding, authority.records().finding(hash));
   if (!finding) return refuse(errc::authority_not_found, name);
-  return joining::cbor_response(cbor::encode([&](cbor::Writer& writer) {
+  return cbor_response(cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(2);
     writer.put_bytes(finding->file);
     writer.put_text(finding->proof);

@@ -1,7 +1,6 @@
 // The routes that check an amendment against the geofences, and tell signers their zones.
 
 #include "daymark/authority/licences/geofences.h"
-#include "daymark/authority/licences/held_fences.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -67,7 +66,7 @@ Outcome<net::HttpResponse> post_amendment(Authority& authority, const RouteCall&
   nlohmann::ordered_json out{{"conflicts", nlohmann::ordered_json::array()}, {"next", nullptr}};
   // No other amendment can be accepted now, and the pending one must not gain an effect that its
   // signers did not see.
-  if (chain.waiting(now) != nullptr) return net::json_response(200, print_json(out));
+  if (chain.waiting(now) != nullptr) return json_response(out);
   Geofences geofences(authority.records(), chain, now);
   DAYMARK_TRY(HeldFences held, find_held_fences(authority.records(), authority.archive(),
                                                 query.after, now, current));
@@ -88,7 +87,7 @@ Outcome<net::HttpResponse> post_amendment(Authority& authority, const RouteCall&
     if (one.starts) out["conflicts"].back()["starts"] = to_rfc3339(*one.starts);
   }
   if (held.next) out["next"] = *held.next;
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 Outcome<net::HttpResponse> get_zones(Authority& authority, const RouteCall& call) {

@@ -32,7 +32,7 @@ Outcome<net::HttpResponse> get_grants(Authority& authority, const RouteCall& /*c
   nlohmann::ordered_json items = nlohmann::ordered_json::array();
   for (const Grant& grant : grants->list())
     items.push_back(listed_grant(grant));
-  return net::json_response(200, print_json(nlohmann::ordered_json{{"grants", items}}));
+  return json_response({{"grants", items}});
 }
 
 Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& call) {
@@ -48,7 +48,7 @@ Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& cal
                   "this credential is already granted with different rights; create a new one");
   }
   if (!known) DAYMARK_CHECK(authority.grants().add(asked));
-  return net::json_response(200, print_json(listed_grant(known.value_or(asked))));
+  return json_response(listed_grant(known.value_or(asked)));
 }
 
 Outcome<net::HttpResponse> post_revocation(Authority& authority, const RouteCall& call) {
@@ -59,7 +59,7 @@ Outcome<net::HttpResponse> post_revocation(Authority& authority, const RouteCall
   const bool gone = removed || removed.error().error.code == errc::authority_grant_unknown;
   if (!gone) return std::unexpected(removed.error());
   const nlohmann::ordered_json out{{"id", to_hex(id)}, {"revoked", removed.has_value()}};
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 }  // namespace daymark::authority::granting

@@ -1,10 +1,40 @@
 // The routes that have sources of their own, for the table in routes.cc.
 #pragma once
 
+#include <type_traits>
+
+#include <nlohmann/json_fwd.hpp>
+
 #include "daymark/authority/routes/routes.h"
 #include "daymark/cbor/writer.h"
 
 namespace daymark::authority {
+
+// Numbers in a request's query, and lists in pages. Errors of all readers: errc::number_malformed.
+
+[[nodiscard]] Outcome<std::uint64_t> number_in(std::string_view text, std::string_view name);
+[[nodiscard]] Outcome<std::uint64_t> number_in(const RouteCall& call, std::string_view name,
+                                               std::string_view otherwise = "0");
+
+/// `limit` of the query, no more than `most`, which is also what holds where nobody asks.
+[[nodiscard]] Outcome<std::uint64_t> limit_of(const RouteCall& call, std::uint64_t most);
+
+/// The page that is asked for, longer by the one item that tells whether another page follows.
+[[nodiscard]] Outcome<Page> page_of(const RouteCall& call);
+
+/// Takes the item too many off the page; the cursor of the next page, if there is one.
+template <class T>
+std::string cut_page(const Page& page, std::vector<T>& items) {
+  if (items.size() < page.limit) return {};
+  items.pop_back();
+  return std::to_string(page.after + items.size());
+}
+
+/// The function type of a route's handler. `Handler name;` declares one.
+using Handler = std::remove_pointer_t<RouteHandler>;
+
+[[nodiscard]] net::HttpResponse cbor_response(ByteView bytes);
+[[nodiscard]] net::HttpResponse json_response(const nlohmann::ordered_json& document);
 
 /// [envelope, proof, salt, content].
 void put_message(cbor::Writer& writer, const HandedOrder& order);
@@ -15,95 +45,121 @@ void put_leaf_proof(cbor::Writer& writer, const LeafRecord& leaf);
 
 namespace daymark::authority::joining {
 
-[[nodiscard]] net::HttpResponse cbor_response(ByteView bytes);
-
 /// The logged amendment of the charter whose hash is in the path.
-[[nodiscard]] Outcome<net::HttpResponse> get_amendment(Authority& authority, const RouteCall& call);
+Handler get_amendment;
 
 /// A token's one use: its credential gives way to an agent's, whose hash the caller brings.
-[[nodiscard]] Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_admissions(Authority& authority,
-                                                        const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_admission(Authority& authority,
-                                                        const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_admission_group(Authority& authority,
-                                                              const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& call);
+Handler post_join;
+Handler get_admissions;
+Handler post_admission;
+Handler post_admission_group;
+Handler get_helpers;
 /// The helpers whose token named what they offer.
-[[nodiscard]] Outcome<net::HttpResponse> get_invited(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_helper(Authority& authority, const RouteCall& call);
+Handler get_invited;
+Handler post_decline;
+Handler post_helper;
 
 }  // namespace daymark::authority::joining
 
 /// What hosts hand in for their GPUs.
 namespace daymark::authority::statements {
 
-[[nodiscard]] Outcome<net::HttpResponse> post_renewal(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_receipt(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_attestation(Authority& authority,
-                                                          const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_ranging(Authority& authority, const RouteCall& call);
+Handler post_renewal;
+Handler post_receipt;
+Handler post_attestation;
+Handler post_ranging;
 /// Answers at once. A server that lets requests wait for news uses sync::Server instead.
-[[nodiscard]] Outcome<net::HttpResponse> post_sync(Authority& authority, const RouteCall& call);
+Handler post_sync;
 
 }  // namespace daymark::authority::statements
 
 namespace daymark::authority::findings {
 
-[[nodiscard]] Outcome<net::HttpResponse> post_finding(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_finding(Authority& authority, const RouteCall& call);
+Handler post_finding;
+Handler get_finding;
 
 }  // namespace daymark::authority::findings
 
 namespace daymark::authority::proposing {
 
-[[nodiscard]] Outcome<net::HttpResponse> get_proposals(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_proposal(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& call);
+Handler get_proposals;
+Handler post_proposal;
+Handler post_decline;
 
 }  // namespace daymark::authority::proposing
 
 namespace daymark::authority::geofencing {
 
 /// Lists the geofences that an amendment would break, and on request ends them with it.
-[[nodiscard]] Outcome<net::HttpResponse> post_amendment(Authority& authority,
-                                                        const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_zones(Authority& authority, const RouteCall& call);
+Handler post_amendment;
+Handler get_zones;
 
 }  // namespace daymark::authority::geofencing
 
 /// All chips by slot, for who checks a whole fleet.
 namespace daymark::authority::survey {
 
-[[nodiscard]] Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_standings(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_enrolments(Authority& authority,
-                                                        const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_statements(Authority& authority,
-                                                        const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_usage(Authority& authority, const RouteCall& call);
+Handler get_slots;
+Handler get_standings;
+Handler get_enrolments;
+Handler get_statements;
 
 }  // namespace daymark::authority::survey
 
 /// Credentials. Only their hashes pass here.
 namespace daymark::authority::granting {
 
-[[nodiscard]] Outcome<net::HttpResponse> get_grants(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_revocation(Authority& authority,
-                                                         const RouteCall& call);
+Handler get_grants;
+Handler post_grant;
+Handler post_revocation;
 
 }  // namespace daymark::authority::granting
 
 /// How the service is: for balancers and monitors.
 namespace daymark::authority::status {
 
-[[nodiscard]] Outcome<net::HttpResponse> get_health(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_ready(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_metrics(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_problems(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> get_limits(Authority& authority, const RouteCall& call);
-[[nodiscard]] Outcome<net::HttpResponse> post_refusal(Authority& authority, const RouteCall& call);
+Handler get_health;
+Handler get_ready;
+Handler get_metrics;
+Handler get_problems;
+Handler get_limits;
+Handler post_refusal;
 
 }  // namespace daymark::authority::status
+
+namespace daymark::authority::chips {
+
+// The routes for GPU names, denials and retired hosts, for the table in routes.cc.
+
+Handler get_names;
+Handler post_names;
+Handler get_denials;
+Handler get_denial;
+Handler post_denial;
+Handler post_restoration;
+Handler post_retirement;
+
+}  // namespace daymark::authority::chips
+
+namespace daymark::authority::metering {
+
+// The routes for collected usage and its statements (docs/spec/statements.md).
+
+Handler get_memberships;
+Handler get_collection;
+Handler post_collection;
+Handler get_charters;
+Handler post_summaries;
+/// The usage history, and how much of its allowance each GPU has used.
+Handler get_usage;
+/// The sums of the summaries by hour, for charts.
+Handler get_hours;
+/// The usage key, encrypted to a secret that only the latest link to the console has.
+Handler get_wrapped_key;
+Handler post_wrapped_key;
+/// Computing a head takes seconds in a large fleet, so it is apart from logging it, which blocks
+/// orders.
+Handler post_head;
+Handler post_commitment;
+
+}  // namespace daymark::authority::metering

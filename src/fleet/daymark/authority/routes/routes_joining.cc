@@ -2,7 +2,6 @@
 #include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/errors.h"
-#include "daymark/authority/routes/paging_internal.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
@@ -65,7 +64,7 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
                   "the join token has expired");
   }
   const Purpose purpose = call.caller.purpose.value_or(Purpose::host);
-  if (purpose != Purpose::host && required_text_field(document, "as").value_or("") == "host") {
+  if (purpose != Purpose::host && text_field(document, "as") == "host") {
     return refuse(errc::authority_role_denied, call.request->path,
                   "the join token is for " +
                       (purpose == Purpose::services ? "" : std::string("a ")) +
@@ -73,7 +72,7 @@ Outcome<net::HttpResponse> post_join(Authority& authority, const RouteCall& call
   }
   const Grant agent{GrantScope::of_host(purpose), hash, now, call.caller.grant};
   DAYMARK_CHECK(authority.exchange_grant(call.caller.grant, agent));
-  return net::json_response(200, print_json(JoiningJson{{"role", name_of(Role::agent)}}));
+  return json_response({{"role", name_of(Role::agent)}});
 }
 
 Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall& call) {
@@ -89,7 +88,7 @@ Outcome<net::HttpResponse> get_admissions(Authority& authority, const RouteCall&
 Outcome<net::HttpResponse> post_admission(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const AdmissionState state,
               authority.admissions().take(bytes_of(call.request->body), call.caller));
-  return net::json_response(200, print_json(admission_json(state)));
+  return json_response(admission_json(state));
 }
 
 Outcome<net::HttpResponse> post_admission_group(Authority& authority, const RouteCall& call) {
@@ -101,7 +100,7 @@ Outcome<net::HttpResponse> post_admission_group(Authority& authority, const Rout
     items.push_back(state ? admission_json(*state)
                           : printed_json(error_response(state.error()).body));
   }
-  return net::json_response(200, print_json(JoiningJson{{"items", items}}));
+  return json_response({{"items", items}});
 }
 
 Outcome<net::HttpResponse> get_helpers(Authority& authority, const RouteCall& call) {
@@ -139,14 +138,14 @@ Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& c
     DAYMARK_TRY(sponsor, admissions.sponsor_of({chip}));
     DAYMARK_CHECK(admissions.decline_chip({chip}));
   }
-  return net::json_response(200, print_json(JoiningJson{{"credential", sponsor}}));
+  return json_response({{"credential", sponsor}});
 }
 
 Outcome<net::HttpResponse> post_helper(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const Helper helper,
               authority.admissions().take_helper(bytes_of(call.request->body), call.caller));
   const JoiningJson out{{"name", helper.name}, {"kind", name_of(helper.kind)}};
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 }  // namespace daymark::authority::joining

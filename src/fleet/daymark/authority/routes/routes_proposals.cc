@@ -32,14 +32,14 @@ Outcome<std::vector<Digest>> other_inbox_items(Authority& authority,
 
 Outcome<net::HttpResponse> get_proposals(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const ProposalList list, proposals_of(authority).list(call.caller));
-  return joining::cbor_response(print_proposal_list(list));
+  return cbor_response(print_proposal_list(list));
 }
 
 Outcome<net::HttpResponse> post_proposal(Authority& authority, const RouteCall& call) {
   DAYMARK_CHECK(forecast::check_submitted(authority, bytes_of(call.request->body)));
   DAYMARK_TRY(const ProposalList list,
               proposals_of(authority).take(bytes_of(call.request->body), call.caller));
-  return joining::cbor_response(print_proposal_list(list));
+  return cbor_response(print_proposal_list(list));
 }
 
 Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& call) {
@@ -49,7 +49,7 @@ Outcome<net::HttpResponse> post_decline(Authority& authority, const RouteCall& c
               proposals_of(authority).decline(bytes_of(call.request->body), std::move(others)));
   const nlohmann::ordered_json out{{"id", to_hex(decline.item)},
                                    {"party", charter.parties.at(decline.party).name}};
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 }  // namespace daymark::authority::proposing

@@ -1,7 +1,7 @@
 
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/sync/news.h"
-#include "daymark/authority/sync/writer.h"
+#include "daymark/authority/sync/statements.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
@@ -30,8 +30,7 @@ Outcome<net::HttpResponse> post_renewal(Authority& authority, const RouteCall& c
   DAYMARK_CHECK(call.caller.chip ? store_signed_body(authority, call, sync::Kind::renewal)
                                  : store_body(authority, call, sync::Kind::renewal, {}));
   const Digest hash = order::request_hash(bytes_of(call.request->body));
-  return net::json_response(
-      200, print_json(nlohmann::ordered_json{{"request", to_hex(hash)}, {"pending", true}}));
+  return json_response({{"request", to_hex(hash)}, {"pending", true}});
 }
 
 Outcome<net::HttpResponse> post_receipt(Authority& authority, const RouteCall& call) {
@@ -43,7 +42,7 @@ Outcome<net::HttpResponse> post_attestation(Authority& authority, const RouteCal
   DAYMARK_TRY(const Errc finding, store_signed_body(authority, call, sync::Kind::attestation));
   nlohmann::ordered_json out{{"stored", true}, {"consistent", finding == Errc{}}};
   if (finding != Errc{}) out["finding"] = entry_of(finding).name;
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 Outcome<net::HttpResponse> post_ranging(Authority& authority, const RouteCall& call) {

@@ -41,7 +41,7 @@ Outcome<net::HttpResponse> get_health(Authority& authority, const RouteCall& /*c
     out["leader"] = leadership->is_leader;
     out["term"] = leadership->term;
   }
-  return net::json_response(200, print_json(out));
+  return json_response(out);
 }
 
 /// Ready is who can take the next order: the log opens and the store writes. Witnesses that are
@@ -96,7 +96,7 @@ Outcome<net::HttpResponse> get_limits(Authority& authority, const RouteCall& /*c
               authority.limits().at(authority.clock().now(), charter.bounds.notice));
   const StatusJson document{{"cluster_max", limits.cluster_max},
                             {"next_cluster_max", limits.next_cluster_max}};
-  return net::json_response(200, print_json(document));
+  return json_response(document);
 }
 
 Outcome<net::HttpResponse> post_refusal(Authority& authority, const RouteCall& call) {

@@ -1,7 +1,6 @@
 #include <algorithm>
 #include <map>
 
-#include "daymark/authority/routes/paging_internal.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/cbor/encode.h"
@@ -15,7 +14,7 @@ using Row = std::vector<Byte>;
 
 /// [[row…], next / null].
 net::HttpResponse rows_response(const std::vector<Row>& rows, const Page& page, bool last) {
-  return joining::cbor_response(cbor::encode([&](cbor::Writer& writer) {
+  return cbor_response(cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(2);
     writer.open_array(rows.size());
     for (const Row& row : rows)
@@ -113,7 +112,7 @@ Outcome<net::HttpResponse> get_slots(Authority& authority, const RouteCall& call
   DAYMARK_TRY(page.after, number_in(call, "after"));
   DAYMARK_TRY(page.limit, limit_of(call, leaf_page_max));
   DAYMARK_TRY(const auto chips, authority.records().chips_page(page));
-  return joining::cbor_response(cbor::encode([&](cbor::Writer& writer) {
+  return cbor_response(cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(chips.size());
     for (const ChipRecord& chip : chips)
       writer.put_bytes(chip.chip.view());

@@ -6,7 +6,7 @@
 #include "daymark/authority/access/grant_folder.h"
 #include "daymark/authority/licences/leaf_folder_internal.h"
 #include "daymark/authority/licences/renewal_desk.h"
-#include "daymark/authority/storage/move_end_internal.h"
+#include "daymark/authority/storage/move_internal.h"
 #include "daymark/authority/storage/sqlite_records.h"
 #include "daymark/base/file.h"
 #include "daymark/cbor/cose.h"

@@ -6,7 +6,7 @@
 #include "daymark/authority/postgres/session_testing.h"
 #include "daymark/authority/services_testing.h"
 #include "daymark/authority/storage/backup.h"
-#include "daymark/authority/storage/move_copy_internal.h"
+#include "daymark/authority/storage/move_internal.h"
 #include "daymark/base/file.h"
 
 namespace daymark::authority {

@@ -52,7 +52,7 @@ Outcome<bool> NewsReader::refresh() {
 }
 
 net::HttpResponse NewsReader::response_to(const Exchange& exchange) const {
-  net::HttpResponse out = joining::cbor_response(print_response(exchange.response));
+  net::HttpResponse out = cbor_response(print_response(exchange.response));
   if (collection() != UnixMillis{})
     out.headers.push_back({std::string(collection_header), std::to_string(collection().value)});
   return out;

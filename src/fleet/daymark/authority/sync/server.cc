@@ -9,7 +9,7 @@
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/sync/news.h"
 #include "daymark/authority/sync/return_surge.h"
-#include "daymark/authority/sync/writer.h"
+#include "daymark/authority/sync/statements.h"
 #include "daymark/authority/trouble_internal.h"
 
 namespace daymark::authority::sync {

@@ -5,6 +5,11 @@
 #include "daymark/authority/licences/renewal_desk.h"
 #include "daymark/authority/orders/charter_chain.h"
 #include "daymark/authority/protocol/sync_message.h"
+#include "daymark/authority/work_queue.h"
+
+namespace daymark::authority {
+class Authority;
+}
 
 namespace daymark::authority::sync {
 
@@ -37,5 +42,30 @@ void store_statements(const StatementStores& stores, std::span<Submission* const
 
 /// Errors: that of a submission which failed through no fault of its own, and should be repeated.
 [[nodiscard]] Outcome<std::vector<Verdict>> verdicts_of(std::span<const Submission> submissions);
+
+/// The group commit: one thread verifies and writes the statements from all connections.
+/// Thread-safe if the authority is concurrent. Otherwise it has no thread, and stores at once.
+class StatementWriter {
+ public:
+  explicit StatementWriter(Authority& authority);
+
+  /// Calls `done`, possibly on another thread, when every submission has its result. They must live
+  /// until then, and be at most `statements_max`.
+  void store_then(std::span<Submission> submissions, std::function<void()> done);
+  /// Waits for that.
+  void store(std::span<Submission> submissions);
+
+ private:
+  struct Job {
+    std::span<Submission> submissions;
+    std::function<void()> done;
+  };
+
+  void process(std::span<const Job> jobs);
+
+  Authority& authority_;
+  std::unique_ptr<lanes::Verifier> verifier_ = lanes::fastest_verifier();
+  WorkQueue<Job> queue_;
+};
 
 }  // namespace daymark::authority::sync

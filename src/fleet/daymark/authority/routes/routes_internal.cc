@@ -1,8 +1,11 @@
+#include "daymark/authority/routes/routes_internal.h"
+
 #include <algorithm>
 #include <charconv>
 
-#include "daymark/authority/routes/paging_internal.h"
+#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 
 namespace daymark::authority {
 
@@ -33,6 +36,31 @@ Outcome<Page> page_of(const RouteCall& call) {
   DAYMARK_TRY(out.limit, limit_of(call, list_page_max));
   ++out.limit;
   return out;
+}
+
+void put_message(cbor::Writer& writer, const HandedOrder& order) {
+  writer.open_array(4);
+  writer.put_bytes(order.envelope);
+  writer.put_text(order.proof);
+  writer.put_bytes(order.salt);
+  writer.put_bytes(order.content);
+}
+
+void put_leaf_proof(cbor::Writer& writer, const LeafRecord& leaf) {
+  writer.put_bytes(leaf.leaf);
+  writer.put_unsigned(leaf.index.value);
+  put_list(writer, leaf.path, &cbor::Writer::put_bytes);
+}
+
+net::HttpResponse cbor_response(ByteView bytes) {
+  return {.status = 200,
+          .content_type = "application/cbor",
+          .body = std::string(text_of(bytes)),
+          .headers = {}};
+}
+
+net::HttpResponse json_response(const nlohmann::ordered_json& document) {
+  return net::json_response(200, print_json(document));
 }
 
 }  // namespace daymark::authority
