@@ -54,8 +54,7 @@ class Service {
 inline constexpr const char* unfair_charter_warning =
     "The charter is not marked as a trial and fails daymark charter check, so one party or machine "
     "could stop the chips. Amend it: daymark charter amend --mark-trial yes, or add the witnesses "
-    "and "
-    "beacons that the check names, with --faults 1, in one amendment.";
+    "and beacons that the check names, with --faults 1, in one amendment.";
 
 /// PROTOCOL §1.2: a second-edition charter is a trial or passes the check. A new fleet is refused
 /// under one that does neither; a fleet that has begun goes on, with a warning. Errors: the first

@@ -1,7 +1,7 @@
 // Eight lanes of the field by 52-bit multiply-and-add: five unsigned digits of 51 bits each.
 //
-// V is a register of eight 64-bit lanes: the processor's (vector_avx512_internal.h), or an exact
-// emulation (vector_emulated_internal.h), so that this code is tested on every processor.
+// V is a register of eight 64-bit lanes: the processor's (kernel_ifma.cc), or an exact
+// emulation (kernel_ifma_emulated.cc), so that this code is tested on every processor.
 //
 // Bounds: "reduced" digits are below 2^51 + 2^16, and all factors are reduced: the instructions
 // take 52 bits of each and would drop the others in silence. A product's folded digits are below

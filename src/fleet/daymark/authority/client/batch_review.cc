@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/client/enrolled_chips.h"
+#include "daymark/authority/client/chip_list.h"
 #include "daymark/authority/client/findings.h"
 #include "daymark/authority/client/geofence_review.h"
 #include "daymark/authority/protocol/batch_terms.h"

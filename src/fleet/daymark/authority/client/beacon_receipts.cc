@@ -5,7 +5,6 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/client/chip_list.h"
-#include "daymark/authority/client/enrolled_chips.h"
 #include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"

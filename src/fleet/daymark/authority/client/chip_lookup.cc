@@ -5,7 +5,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/authority/client/enrolled_chips.h"
+#include "daymark/authority/client/chip_list.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"

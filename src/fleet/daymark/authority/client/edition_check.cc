@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/client/chip_list.h"
 #include "daymark/authority/client/chip_lookup.h"
-#include "daymark/authority/client/enrolled_chips.h"
 #include "daymark/authority/protocol/host_claim.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"

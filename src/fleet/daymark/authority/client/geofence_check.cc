@@ -101,7 +101,8 @@ std::string refusal_text(std::span<const GeofenceConflict> conflicts) {
     out += fmt::format("{} more are affected. ", conflicts.size() - conflicts_listed_max);
   }
   out +=
-      "To keep the zone, write the new charter to a file (`admit` and `fleet production` have "
+      "To keep the zone, write the new charter to a file (`fleet admit` and `fleet production` "
+      "have "
       "--save-charter), run `daymark order fence compile --fleet --next-charter FILE`, and put the "
       "result into the licence terms. Repeat this command after the GPUs' next renewal";
   if (std::ranges::any_of(conflicts, [](const auto& one) { return one.starts.has_value(); })) {

@@ -152,7 +152,7 @@ TEST_F(FirstEditionTest, OfTwoAmendmentsTheFirstLoggedIsInForce) {
             crypto::sha256(office().desk->charter_bytes()));
 }
 
-/// One regulator forgot --chip: that release freed the whole fleet.
+/// One regulator forgot --gpu: that release freed the whole fleet.
 TEST_F(FirstEditionTest, AReleaseOfTheWholeFleetIsVoid) {
   store(office().world.scope_order(OrderKind::release, {}), {"regulator-a"});
   reopen();
