@@ -2,6 +2,7 @@
 // accepted is written back to the same bytes, and no request of a segment lies outside it.
 #include <cstdlib>
 
+#include "daymark/authority/licences/request_book.h"
 #include "daymark/authority/protocol/renewal_group.h"
 
 namespace {
