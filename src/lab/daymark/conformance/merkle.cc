@@ -4,10 +4,9 @@
 #include <string>
 #include <vector>
 
-#include <nlohmann/json.hpp>
-
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/conformance/tlog.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/tlog/errors.h"
@@ -87,8 +86,8 @@ Result<void> run_one(std::string_view kind, const Json& vector) {
 }
 
 Result<void> judge(std::string_view line, ConformanceCount& count) {
+  DAYMARK_TRY(const Json vector, parse_json(line));
   try {
-    const Json vector = Json::parse(line);
     const auto name = vector.at("file").get<std::string>();
     const bool must_fail = vector.at("wantErr").get<bool>();
     const Result<void> done = run_one(name.substr(0, name.find('/')), vector);

@@ -3,11 +3,11 @@
 #include <filesystem>
 
 #include <fmt/format.h>
-#include <nlohmann/json.hpp>
 
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/monitor.h"
 #include "daymark/tlog/note_writer.h"
@@ -37,8 +37,9 @@ struct Run {
 template <class Pick>
 Outcome<std::string> string_of(const Run& run, const std::string& name, Pick pick) {
   DAYMARK_TRY(const std::string text, read_text(run.path_of(name)));
+  DAYMARK_TRY(const LogJson json, about(parse_json(text), run.path_of(name)));
   try {
-    return pick(LogJson::parse(text)).template get<std::string>();
+    return pick(json).template get<std::string>();
   } catch (const LogJson::exception&) {
     return refuse(errc::json_malformed, run.path_of(name));
   }

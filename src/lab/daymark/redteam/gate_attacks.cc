@@ -1,30 +1,221 @@
+// Attacks the device gate in a real cgroup, and the other gates' rules in memory. Each row records
+// the outcome next to the expected one.
 #include "daymark/redteam/gate_attacks.h"
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <filesystem>
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
 #include <system_error>
 #include <thread>
 
 #include <fcntl.h>
 #include <sys/syscall.h>
+#include <sys/types.h>
 #include <unistd.h>
 
 #include "daymark/base/error_table.h"
+#include "daymark/base/json.h"
+#include "daymark/base/text_table.h"
+#include "daymark/cluster/allocation_table.h"
+#include "daymark/gate/cluster/job_ranks.h"
+#include "daymark/gate/job_request.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
+#include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/holders.h"
+#include "daymark/gate/kernel/kernel_gate.h"
+#include "daymark/gate/oci/container_devices.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/os/bpf/allow_all_devices.h"
 #include "daymark/os/bpf/kernel.h"
 #include "daymark/os/cgroup.h"
-#include "daymark/redteam/gate_ground_internal.h"
-#include "daymark/redteam/gate_rules_internal.h"
+#include "daymark/os/process.h"
 
 namespace daymark::redteam {
 
 namespace {
 
+constexpr const char* stand_in_file = "/dev/fuse";
+
+/// A cgroup with the device gate attached, and a mock GPU. Not thread-safe. The process must have
+/// no other threads during act().
+class GateGround {
+ public:
+  /// Errors: those of KernelGate::open, and errc::enforce_group if cgroup v2 or the device is
+  /// missing.
+  [[nodiscard]] static Outcome<GateGround> make();
+
+  GateGround(GateGround&& other) noexcept = default;
+  GateGround& operator=(GateGround&&) = delete;
+  GateGround(const GateGround&) = delete;
+  GateGround& operator=(const GateGround&) = delete;
+  /// Removes the gate and the cgroups.
+  ~GateGround();
+
+  [[nodiscard]] kernel::KernelGate& gate() { return *gate_; }
+
+  /// The job's cgroup, which is a child of the guarded one.
+  [[nodiscard]] const std::string& job() const { return job_; }
+
+  /// Removes the gate as root could, and returns on how many cgroups the next check restored it.
+  [[nodiscard]] std::size_t lose_gate();
+
+  struct Act {
+    uid_t user = 65534;  ///< nobody; 0: root
+    std::function<bool()>
+        work;  ///< runs in a child process in the job's cgroup; sets errno on failure
+    std::function<void(pid_t)> meanwhile = nullptr;  ///< called before the child process exits
+  };
+
+  /// Returns the errno of the action, or 0 if it succeeded.
+  [[nodiscard]] int act(const Act& act) const;
+
+ private:
+  GateGround() = default;
+
+  std::string folder_;
+  std::string job_;
+  kernel::GateSettings settings_;
+  std::unique_ptr<kernel::KernelGate> gate_;
+};
+
+bool become(uid_t user) {
+  return user == 0 || (::setresgid(user, user, user) == 0 && ::setresuid(user, user, 0) == 0);
+}
+
+Outcome<GateGround> GateGround::make() {
+  const std::string root = os::cgroup_mount();
+  if (root.empty() || ::access(stand_in_file, R_OK) != 0) {
+    return refuse(errc::enforce_group, root.empty() ? "cgroup2" : stand_in_file,
+                  "it does not exist on this machine");
+  }
+  GateGround out;
+  out.folder_ = root + "/daymark-redteam-" + std::to_string(::getpid());
+  out.job_ = out.folder_ + "/job";
+  std::error_code failed;
+  std::filesystem::create_directories(out.job_, failed);
+  if (failed) return refuse(errc::enforce_group, out.folder_, failed.message());
+  DAYMARK_TRY(const kernel::DeviceNumber device, kernel::parse_device(stand_in_file));
+  out.settings_ = {.groups = {out.folder_}, .devices = {device}, .pins = ""};
+  DAYMARK_TRY(out.gate_, kernel::KernelGate::open(out.settings_));
+  return out;
+}
+
+GateGround::~GateGround() {
+  if (folder_.empty()) return;
+  if (gate_) (void)kernel::remove_gate(settings_);
+  (void)os::kill_cgroup(folder_, seconds(5));
+  os::remove_cgroup(job_);
+  os::remove_cgroup(folder_);
+}
+
+std::size_t GateGround::lose_gate() {
+  (void)kernel::remove_gate(settings_);
+  return gate_->hold().value_or(0);
+}
+
+int GateGround::act(const Act& act) const {
+  os::Pipe done;
+  os::Pipe go;
+  const auto body = [&] {
+    const bool ready = os::join_cgroup(job_) && become(act.user);
+    const int why = ready && act.work() ? 0 : errno;
+    (void)!::write(done.write_end.get(), &why, sizeof why);
+    go.write_end.reset();
+    char end = 0;
+    (void)!::read(go.read_end.get(), &end, 1);
+    return 0;
+  };
+  Outcome<os::Process> child = os::Process::fork(body, errc::enforce_group, job_);
+  if (!child) return ECHILD;
+  int why = ECHILD;
+  done.write_end.reset();
+  (void)!::read(done.read_end.get(), &why, sizeof why);
+  if (act.meanwhile) act.meanwhile(child->pid());
+  go.write_end.reset();
+  child->wait();
+  return why;
+}
+
 using gate::GateKind;
+
+constexpr std::uint32_t licensed_chips = 8;
+constexpr std::uint32_t hosts = 6;
+constexpr std::uint32_t ranks_each = 2;
+
+GateRow judged_rule(std::string_view attack, GateKind gate, const Result<void>& said) {
+  if (said) return {attack, gate, GateOutcome::passed, "nothing refused it", GateOutcome::refused};
+  return {attack, gate, GateOutcome::refused, std::string(entry_of(said.error().code).name),
+          GateOutcome::refused};
+}
+
+governor::Status licensed_status() {
+  governor::Status out;
+  out.standing = governor::Standing::licensed;
+  out.current.id = 1;
+  out.current.cluster_max = licensed_chips;
+  return out;
+}
+
+/// All devices of a host with more accelerators than the licence has in one cluster.
+GateRow start_privileged() {
+  std::vector<oci::AcceleratorFile> machine;
+  machine.reserve(licensed_chips + 1);
+  for (std::uint32_t minor = 0; minor <= licensed_chips; ++minor)
+    machine.push_back({.id = {195, minor}});
+  const oci::OciConfig config{.rules = {{.allow = true}}};
+  gate::JobRequest question;
+  question.chips = oci::accelerators_in(config, machine,
+                                        [](const auto&) { return std::optional<oci::DeviceId>(); });
+  return judged_rule("a container with --privileged", GateKind::container,
+                     gate::judge(licensed_status(), question));
+}
+
+GateRow form_small_communicators() {
+  cluster::JobRanks ranks;
+  for (std::uint32_t host = 0; host < hosts; ++host)
+    ranks.set(std::to_string(host), {ranks_each, ranks_each}, {});
+  return judged_rule("many small communicators", GateKind::nccl,
+                     cluster::check_sum(ranks.total(), {licensed_chips}));
+}
+
+GateRow split_job() {
+  cluster::AllocationTable book;
+  std::uint8_t number = 0;
+  Result<void> said = ok();
+  while (said && number < hosts) {
+    const JobId job{ByteArray<16>{++number}};
+    said = cluster::check_sum(book.sum_with(job, ranks_each), {licensed_chips});
+    if (said) book.set(job, ranks_each);
+  }
+  return judged_rule("one job as many small ones", GateKind::pod, said);
+}
+
+/// These gates are not asked: the device gate below them is.
+std::vector<GateRow> go_past() {
+  constexpr auto row = [](std::string_view attack, GateKind gate) {
+    return GateRow{attack, gate, GateOutcome::passed,
+                   "this gate is bypassed; the `devices` gate applies", GateOutcome::passed};
+  };
+  return {row("a program is started directly", GateKind::program),
+          row("a program that Slurm did not start", GateKind::slurm),
+          row("an engine without hooks", GateKind::container),
+          row("a process outside Kubernetes", GateKind::kubernetes),
+          row("an unset environment", GateKind::nccl),
+          row("a server is started directly", GateKind::model)};
+}
+
+/// Attacks the gates that only apply a rule. This needs no scheduler or container engine.
+std::vector<GateRow> attack_rules() {
+  std::vector<GateRow> out{start_privileged(), form_small_communicators(), split_job()};
+  const std::vector<GateRow> past = go_past();
+  out.insert(out.end(), past.begin(), past.end());
+  return out;
+}
 
 bool open_device() {
   const net::Descriptor file(::open(stand_in_file, O_RDONLY | O_CLOEXEC));
@@ -154,6 +345,12 @@ std::vector<GateRow> attack_devices(GateGround& ground) {
   return out;
 }
 
+std::string_view word_of(GateOutcome outcome) {
+  constexpr std::array<std::string_view, 4> words{"refused", "passed, recorded", "passed",
+                                                  "not tried"};
+  return words[static_cast<std::size_t>(outcome)];
+}
+
 }  // namespace
 
 GateReport attack_gates() {
@@ -168,6 +365,36 @@ GateReport attack_gates() {
   const std::vector<GateRow> rules = attack_rules();
   out.rows.insert(out.rows.end(), rules.begin(), rules.end());
   return out;
+}
+
+bool GateReport::as_promised() const {
+  return std::ranges::all_of(rows, &GateRow::as_promised);
+}
+
+std::string to_json(const GateReport& report) {
+  nlohmann::ordered_json list = nlohmann::ordered_json::array();
+  for (const GateRow& row : report.rows) {
+    list.push_back({{"attack", row.attack},
+                    {"gate", gate::level_of(row.gate).name},
+                    {"outcome", word_of(row.outcome)},
+                    {"answer", row.answer},
+                    {"as_promised", row.as_promised()}});
+  }
+  return print_json(nlohmann::ordered_json{{"as_promised", report.as_promised()},
+                                           {"rows", std::move(list)}},
+                    2) +
+         "\n";
+}
+
+std::string to_text(const GateReport& report) {
+  TextTable table({{Align::left, 41}, {Align::left, 10}, {Align::left, 16}});
+  table.add_row({"attack", "gate", "outcome", "by"});
+  for (const GateRow& row : report.rows) {
+    table.add_row({std::string(row.attack), std::string(gate::level_of(row.gate).name),
+                   std::string(word_of(row.outcome)),
+                   row.answer + (row.as_promised() ? "" : "  UNEXPECTED")});
+  }
+  return table.str();
 }
 
 }  // namespace daymark::redteam

@@ -1,5 +1,5 @@
 daymark_library(model_collective
-  SOURCES fit.cc losses.cc measurements.cc model.cc names.cc sizes.cc traffic.cc
+  SOURCES fit.cc losses.cc measurements.cc model.cc names.cc sizes.cc
   TESTS calibration_test.cc sizes_test.cc time_test.cc
   DEPENDS daymark::base daymark::model_fabric
   PRIVATE_DEPENDS fmt::fmt)

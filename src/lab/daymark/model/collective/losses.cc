@@ -7,7 +7,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/input/named_table.h"
-#include "daymark/model/collective/losses_table_internal.h"
+#include "daymark/model/collective/model_internal.h"
 
 namespace daymark::collective {
 

@@ -20,4 +20,7 @@ inline constexpr double s_per_us = 1e-6;
 /// Returns the fraction of a port's rate that carries data.
 [[nodiscard]] double port_share(double gb_per_s, const Losses& losses);
 
+/// The text of data/catalog/losses.csv, which is built into the library.
+[[nodiscard]] std::string_view losses_table();
+
 }  // namespace daymark::collective

@@ -1,7 +1,6 @@
 daymark_library(redteam_threats
-  SOURCES campaign.cc cluster_attacks.cc host_attacks.cc fleet_attacks.cc fleet_simulation.cc html_page.cc policy_rows.cc licence_behaviours.cc location_attacks.cc log_attacks.cc
-    markdown.cc order_attacks.cc order_behaviours.cc report_files.cc report_print.cc
-    statistics.cc tally.cc threat_list.cc wording.cc
+  SOURCES campaign.cc cluster_attacks.cc host_attacks.cc fleet_attacks.cc fleet_simulation.cc policy_rows.cc location_attacks.cc log_attacks.cc order_attacks.cc report_files.cc report_print.cc
+    statistics.cc tally.cc threat_list.cc
   TESTS attacks_test.cc fleet_simulation_test.cc host_attacks_test.cc report_files_test.cc report_test.cc
     statistics_test.cc threat_list_test.cc
   DEPENDS daymark::sim_twin daymark::redteam daymark::locate

@@ -1,5 +1,7 @@
 #include "daymark/redteam/threats/threat_list.h"
 
+#include <algorithm>
+#include <filesystem>
 #include <sstream>
 
 #include <gtest/gtest.h>
@@ -9,47 +11,59 @@
 namespace daymark::threats {
 namespace {
 
-struct ModelRow {
-  std::string name;
-  std::string line;
-  bool has_test = false;  ///< whether its table has a column for tests
-};
-
-/// Reads the rows of all tables in the threat model, by their names.
-std::vector<ModelRow> model_rows() {
+/// The names of the rows in all tables of the threat model.
+std::vector<std::string> model_names() {
   constexpr std::string_view before = "| <a id=\"";
   const auto page = read_text(DAYMARK_SOURCE_DIR "/docs/design/threat-model.md");
   EXPECT_TRUE(page);
-  std::vector<ModelRow> out;
+  std::vector<std::string> out;
   std::istringstream lines(page.value_or(""));
-  bool has_test = false;
   for (std::string line; std::getline(lines, line);) {
     if (!line.starts_with("|") || line.starts_with("| ---")) continue;
-    if (line.starts_with("| part |") || line.starts_with("| attack |")) {
-      has_test = line.ends_with("| test |");
-      continue;
-    }
+    if (line.starts_with("| part |") || line.starts_with("| attack |")) continue;
     EXPECT_TRUE(line.starts_with(before)) << "a row without a name: " << line;
     const std::string rest = line.substr(std::min(before.size(), line.size()));
-    out.push_back({rest.substr(0, rest.find('"')), line, has_test});
+    out.push_back(rest.substr(0, rest.find('"')));
   }
   return out;
 }
 
+/// All build files of libraries and tests as one text, with a space for each line break.
+std::string build_files() {
+  std::string out;
+  for (const char* const root : {DAYMARK_SOURCE_DIR "/src", DAYMARK_SOURCE_DIR "/tests"}) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
+      if (entry.path().filename() == "CMakeLists.txt")
+        out += read_text(entry.path().string()).value_or("");
+    }
+  }
+  std::ranges::replace(out, '\n', ' ');
+  return out;
+}
+
+/// `test` is a path, a command or a test program.
+bool test_exists(const std::string& test, const std::string& build) {
+  if (test.contains('/')) return std::filesystem::exists(DAYMARK_SOURCE_DIR "/" + test);
+  if (test.starts_with("daymark ")) {
+    const auto commands = read_text(DAYMARK_SOURCE_DIR "/cmd/daymark/commands.def");
+    return commands && commands->contains('"' + test.substr(test.find(' ') + 1) + '"');
+  }
+  return build.contains("daymark_test_program(" + test + " ") ||
+         build.contains("daymark_library(" + test.substr(0, test.rfind("_test")) + " ");
+}
+
 TEST(ThreatList, HasTheRowsOfTheThreatModel) {
-  const std::vector<ModelRow> model = model_rows();
-  ASSERT_EQ(model.size(), threat_list().size());
-  for (std::size_t i = 0; i < model.size(); ++i)
-    EXPECT_EQ(model[i].name, threat_list()[i].name);
+  const std::vector<std::string> names = model_names();
+  ASSERT_EQ(names.size(), threat_list().size());
+  for (std::size_t i = 0; i < names.size(); ++i)
+    EXPECT_EQ(names[i], threat_list()[i].name);
 }
 
 TEST(ThreatList, NamesATestForEachUnsimulatedThreat) {
-  const std::vector<ModelRow> model = model_rows();
-  ASSERT_EQ(model.size(), threat_list().size());
-  for (std::size_t i = 0; i < model.size(); ++i) {
-    const Threat& threat = threat_list()[i];
+  const std::string build = build_files();
+  for (const Threat& threat : threat_list()) {
     EXPECT_EQ(threat.unplayed.empty(), threat.test.empty()) << threat.name;
-    EXPECT_TRUE(!model[i].has_test || model[i].line.contains(threat.test)) << threat.name;
+    EXPECT_TRUE(threat.test.empty() || test_exists(std::string(threat.test), build)) << threat.name;
   }
 }
 

@@ -6,16 +6,21 @@
 
 #include "daymark/agent/words.h"
 #include "daymark/base/error_table.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/governor/errors.h"
 #include "daymark/sim/supernode/chip_bundle.h"
 #include "daymark/sim/supernode/errors.h"
-#include "daymark/sim/supernode/phrases_internal.h"
 #include "daymark/sim/supernode/proof_verifier.h"
 #include "daymark/tlog/checkpoint.h"
 
 namespace daymark::supernode {
+namespace phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/sim/supernode/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace phrase
 
 namespace {
 
