@@ -40,7 +40,7 @@ std::string long_resume(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = OrderKind::resume, .expires = days(400)}, {regulator}));
 }
 
-/// `order draft release` without --chip.
+/// `order draft release` without --gpu.
 std::string release_fleet(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = OrderKind::release}, {regulator}));
 }

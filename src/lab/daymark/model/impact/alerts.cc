@@ -85,7 +85,7 @@ double misses_for_one(const AlertOptions& options) {
 }
 
 Outcome<void> check_alarms(const AlertOptions& options) {
-  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_count("--gpus", options.chips, chip_limits));
   DAYMARK_CHECK(check_span("--renewal", options.renewal));
   DAYMARK_CHECK(check_value("--loss", options.loss, {1e-6, 0.9}));
   DAYMARK_CHECK(check_count("--misses", options.misses, {1, misses_most}));
@@ -153,7 +153,7 @@ Outcome<Estimate> alarms_answer(const AlertOptions& options) {
       percent_words(options.loss), count_words(options.misses, "missed check-in"),
       count_words(options.chips, "GPU"), rounded_words(false_alarms(options, options.misses)),
       rounded_words(options.chips * options.yearly_failures));
-  out.given = {given_number("--chips", options.chips),
+  out.given = {given_number("--gpus", options.chips),
                given_span("--renewal", options.renewal),
                given_number("--loss", options.loss),
                given_number("--misses", options.misses),

@@ -116,12 +116,12 @@ Outcome<report::Plot> days_plot(const ClusterJob& job, const ClusterLimitQuery& 
 
 std::vector<Parameter> cluster_limit_given(const ClusterLimitQuery& query,
                                            const RunEstimate& estimate) {
-  std::vector<Parameter> out{{"--chip", query.chip_name},
+  std::vector<Parameter> out{{"--gpu-model", query.chip_name},
                              {"--licensed", fmt::format("{}", query.licensed)},
                              {"--model", query.model.id},
                              {"--training-tokens", fmt::format("{}", query.training_tokens)},
                              {"--mfu", fmt::format("{:g}", estimate.job.mfu)}};
-  if (query.days > 0) out.push_back({"--days", fmt::format("{}", query.days)});
+  if (query.days > 0) out.push_back({"--deadline-days", fmt::format("{}", query.days)});
   if (query.joined.clusters < 2) return out;
   out.push_back({"--licences", std::to_string(query.joined.clusters)});
   out.push_back({"--link-gbit-per-s", fmt::format("{}", query.link_gbit_per_s)});
@@ -216,7 +216,7 @@ Outcome<void> validate(const ClusterLimitQuery& query) {
                   "--mfu must be greater than 0 and at most 1, for example 0.4.");
   }
   if (!(query.days >= 0))
-    return refuse(errc::usage_wrong, "--days", "--days must be greater than 0.");
+    return refuse(errc::usage_wrong, "--deadline-days", "--deadline-days must be greater than 0.");
   if (!(query.link_delay_ms >= 0))
     return refuse(errc::usage_wrong, "--link-delay-ms", "--link-delay-ms must not be negative.");
   return {};

@@ -48,7 +48,7 @@ double simulate_parts(const ChipLimits& chip, double intensity, std::uint64_t se
 }
 
 Outcome<void> check_used(const ComputeBoundOptions& options) {
-  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_count("--gpus", options.chips, chip_limits));
   DAYMARK_CHECK(check_span("--time", options.time));
   DAYMARK_CHECK(check_value("--busy", options.busy, share_limits));
   DAYMARK_CHECK(check_value("--intensity", options.intensity.value_or(1), {1e-3, 1e9}));
@@ -141,8 +141,8 @@ std::string used_summary(const ComputeBoundOptions& options, const Bounds& most,
 }
 
 void add_given(const ComputeBoundOptions& options, Estimate& out) {
-  out.given = {{"--chip", options.chip.name},
-               given_number("--chips", options.chips),
+  out.given = {{"--gpu-model", options.chip.name},
+               given_number("--gpus", options.chips),
                given_span("--time", options.time),
                given_number("--busy", options.busy)};
   if (options.intensity) out.given.push_back(given_number("--intensity", *options.intensity));

@@ -22,10 +22,10 @@ Outcome<ChipLimits> find_chip_limits(const catalog::Catalog& known, const std::s
   constexpr double tera = 1e12;
   const catalog::Chip* const chip = known.named_chip(name).value_or(nullptr);
   if (chip == nullptr) {
-    return refuse(errc::usage_wrong, "--chip",
+    return refuse(errc::usage_wrong, "--gpu-model",
                   name +
                       " is not in the catalogue. Run `daymark gpu catalog list` to see the values "
-                      "for --chip.");
+                      "for --gpu-model.");
   }
   const catalog::Figure peak = peak_in(*chip, precision);
   if (!peak) {

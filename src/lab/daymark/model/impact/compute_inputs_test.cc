@@ -12,7 +12,7 @@ TEST(ComputeInputs, ConvertsTheCatalogueToBaseUnits) {
   const ChipLimits limits = find_chip_limits(known, "h100-sxm", "fp8").value();
   EXPECT_NEAR(limits.flop_per_s, 1979e12, 1e12);
   EXPECT_NEAR(limits.bytes_per_s.value_or(0), 3.35e12, 1e10);
-  EXPECT_EQ(find_chip_limits(known, "abacus", "fp8").error().subject, "--chip");
+  EXPECT_EQ(find_chip_limits(known, "abacus", "fp8").error().subject, "--gpu-model");
 }
 
 TEST(ComputeInputs, CountsGapsInTelemetryAsBusy) {

@@ -101,14 +101,14 @@ SimulatedShare simulate_first(const CheckIns& checks, double diverted, std::uint
 }
 
 Outcome<void> check_diversion(const DiversionOptions& options) {
-  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_count("--gpus", options.chips, chip_limits));
   DAYMARK_CHECK(check_count("--diverted", options.diverted, {1, options.chips}));
-  DAYMARK_CHECK(check_value("--confidence", options.confidence, {1e-6, 1 - 1e-12}));
+  DAYMARK_CHECK(check_value("--probability", options.confidence, {1e-6, 1 - 1e-12}));
   DAYMARK_CHECK(check_count("--sample", options.sample.value_or(1), {1, options.chips}));
   DAYMARK_CHECK(check_value("--detection", options.detection.value_or(1), {1e-4, 1}));
   DAYMARK_CHECK(check_value("--challenged", options.challenged, {1e-4, 1}));
   DAYMARK_CHECK(check_span("--renewal", options.renewal));
-  return check_span("--within", options.within);
+  return check_span("--detect-within", options.within);
 }
 
 void add_sample(const DiversionOptions& options, double sample, Estimate& out) {
@@ -155,7 +155,7 @@ void add_check_ins(const DiversionOptions& options, Estimate& out) {
   out.given.push_back(given_number("--detection", *options.detection));
   out.given.push_back(given_number("--challenged", options.challenged));
   out.given.push_back(given_span("--renewal", options.renewal));
-  out.given.push_back(given_span("--within", options.within));
+  out.given.push_back(given_span("--detect-within", options.within));
   out.closed_form += "; at check-ins 1 - (1-q·c)^floor(T/R), on average after R/(q·c)";
   if (!out.agrees()) {
     out.notes.emplace_back(
@@ -210,8 +210,8 @@ Outcome<Estimate> diversion_answer(const DiversionOptions& options) {
   const double sample = options.sample.value_or(wanted);
   Estimate out;
   out.question = "How likely is it that diverted GPUs are detected?";
-  out.given = {given_number("--chips", options.chips), given_number("--diverted", options.diverted),
-               given_number("--confidence", options.confidence), given_number("--sample", sample)};
+  out.given = {given_number("--gpus", options.chips), given_number("--diverted", options.diverted),
+               given_number("--probability", options.confidence), given_number("--sample", sample)};
   out.closed_form = "1 - C(N-D,n)/C(N,n) for a sample of n";
   out.simulation = with_seed("random samples, drawn one GPU at a time", options.seed);
   add_sample(options, sample, out);

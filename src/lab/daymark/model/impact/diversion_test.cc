@@ -68,7 +68,7 @@ TEST(Diversion, OptionsOutOfRangeAreNamed) {
   EXPECT_EQ(diversion_answer(options).error().subject, "--diverted");
   options.diverted = 1;
   options.confidence = 1;
-  EXPECT_EQ(diversion_answer(options).error().subject, "--confidence");
+  EXPECT_EQ(diversion_answer(options).error().subject, "--probability");
   options.confidence = 0.5;
   options.sample = 10'001;
   EXPECT_EQ(diversion_answer(options).error().subject, "--sample");

@@ -1,7 +1,9 @@
 #include "daymark/model/impact/estimate.h"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -14,8 +16,22 @@ namespace {
 
 using nlohmann::ordered_json;
 
+/// The JSON fields of renamed options keep their released names.
+constexpr auto released_fields = std::to_array<std::pair<std::string_view, std::string_view>>({
+    {"--beacons-per-renewal", "landmarks"},
+    {"--deadline-days", "days"},
+    {"--detect-within", "within"},
+    {"--gpu-model", "chip"},
+    {"--gpus", "chips"},
+    {"--inventory", "fleet"},
+    {"--packets", "probes"},
+    {"--probability", "confidence"},
+});
+
 /// Converts "--mean-outage" to "mean_outage".
 std::string field_name(std::string_view option) {
+  for (const auto& [renamed, field] : released_fields)
+    if (option == renamed) return std::string(field);
   option.remove_prefix(std::min(option.find_first_not_of('-'), option.size()));
   std::string out(option);
   std::ranges::replace(out, '-', '_');

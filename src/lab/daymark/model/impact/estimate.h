@@ -46,7 +46,8 @@ struct Estimate {
 /// Returns
 /// {"summary","question","given":{…},"figures":{NAME:{"value","simulated","unit","agrees"}},
 /// "closed_form","simulation","notes","agrees"}. Inputs are named after their options, so
-/// "--mean-outage" becomes "mean_outage". "simulated" is null for a value that was not simulated.
+/// "--mean-outage" becomes "mean_outage". A renamed option keeps its released name, such as
+/// "chips" for --gpus. "simulated" is null for a value that was not simulated.
 [[nodiscard]] std::string to_json(const Estimate& answer);
 /// Returns the summary, a table of the values, and the method. Rows in which the formula and the
 /// simulation disagree are marked.

@@ -190,8 +190,8 @@ Outcome<Estimate> grace_answer(const GraceOptions& options) {
   DAYMARK_CHECK(check_grace(options));
   const order::Outages outages = options.quorum ? quorum_outages(*options.quorum) : options.outages;
   DAYMARK_TRY(const order::LapseRisk risk,
-              about(order::lapse_risk(options.timing, outages), "twin grace"));
-  DAYMARK_TRY(const Millis slack, about(order::slack_for(outages, options.risk), "twin grace"));
+              about(order::lapse_risk(options.timing, outages), "simulate grace"));
+  DAYMARK_TRY(const Millis slack, about(order::slack_for(outages, options.risk), "simulate grace"));
 
   Estimate out;
   out.question =

@@ -77,7 +77,7 @@ std::vector<Parameter> link_limit_given(const LinkLimitQuery& query,
                                         const throughput::Step& step) {
   const throughput::Layout& layout = step.layout;
   std::vector<Parameter> out{{"--system", query.system_name},
-                             {"--chips", std::to_string(training.fabric.chips)},
+                             {"--gpus", std::to_string(training.fabric.chips)},
                              {"--model", training.model.id},
                              {"--tokens", fmt::format("{}", query.work.tokens)},
                              {"--tp", std::to_string(layout.tensor)},

@@ -99,13 +99,13 @@ double renewals_per_s(const LoadOptions& options) {
 }
 
 Outcome<void> check_load(const LoadOptions& options) {
-  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_count("--gpus", options.chips, chip_limits));
   DAYMARK_CHECK(check_span("--renewal", options.renewal));
   DAYMARK_CHECK(check_span("--issue-every", options.issue_every));
   DAYMARK_CHECK(check_count("--signers", options.signers, {1, 64}));
   DAYMARK_CHECK(check_value("--capacity", options.capacity_per_s, {1e-3, 1e9}));
-  DAYMARK_CHECK(check_count("--landmarks", options.landmarks, {1, 1000}));
-  return check_count("--probes", options.probes, {1, 1000});
+  DAYMARK_CHECK(check_count("--beacons-per-renewal", options.landmarks, {1, 1000}));
+  return check_count("--packets", options.probes, {1, 1000});
 }
 
 void add_authority(const LoadOptions& options, Estimate& out) {
@@ -224,13 +224,13 @@ Outcome<Estimate> load_answer(const LoadOptions& options) {
       "estimated {} requests a second, against an assumed capacity of {} a second.",
       count_words(options.chips, "GPU"), span_words(options.renewal),
       rounded_words(renewals_per_s(options)), rounded_words(options.capacity_per_s));
-  out.given = {given_number("--chips", options.chips),
+  out.given = {given_number("--gpus", options.chips),
                given_span("--renewal", options.renewal),
                given_span("--issue-every", options.issue_every),
                given_number("--signers", options.signers),
                given_number("--capacity", options.capacity_per_s),
-               given_number("--landmarks", options.landmarks),
-               given_number("--probes", options.probes)};
+               given_number("--beacons-per-renewal", options.landmarks),
+               given_number("--packets", options.probes)};
   out.closed_form =
       "N/R renewals, n·N/R signatures, 32·ceil(log2(entries)) bytes of proof, N·l·k/R packets; "
       "wait of M/D/1: rho/(2·mu·(1-rho))";

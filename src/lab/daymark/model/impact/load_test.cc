@@ -100,7 +100,7 @@ TEST(Load, OptionsOutOfRangeAreNamed) {
     const auto refused = asked(chips, hours(6));
     ASSERT_FALSE(refused) << chips;
     EXPECT_EQ(refused.error().error.code, errc::impact_value);
-    EXPECT_EQ(refused.error().subject, "--chips");
+    EXPECT_EQ(refused.error().subject, "--gpus");
   }
   EXPECT_EQ(asked(1, Millis{}).error().subject, "--renewal");
 }

@@ -72,13 +72,13 @@ EstimatedValue figure_of(const char* name, const char* text, Millis formula, dou
 }  // namespace
 
 Outcome<Estimate> stop_answer(const StopOptions& options) {
-  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_count("--gpus", options.chips, chip_limits));
   DAYMARK_CHECK(check_value("--powered", options.powered, {0.01, 1}));
   DAYMARK_CHECK(check_timing(options.timing));
   order::RenewalTiming timing = options.timing;
   const double grace = static_cast<double>(timing.grace.value) / options.powered;
   timing.grace.value = std::llround(grace);
-  DAYMARK_TRY(const order::LapseTimes times, about(order::lapse_times(timing), "twin stop"));
+  DAYMARK_TRY(const order::LapseTimes times, about(order::lapse_times(timing), "simulate stop"));
   const std::vector<double> stops = simulate_stops(options);
   const double middle = (stops[stops.size() / 2] + stops[(stops.size() - 1) / 2]) / 2;
 
@@ -93,7 +93,7 @@ Outcome<Estimate> stop_answer(const StopOptions& options) {
       span_words(options.timing.validity), span_words(options.timing.grace),
       time_words(stops.front() * hour), time_words(stops.back() * hour));
   out.given = {
-      given_number("--chips", options.chips), given_span("--renewal", options.timing.renewal),
+      given_number("--gpus", options.chips), given_span("--renewal", options.timing.renewal),
       given_span("--validity", options.timing.validity),
       given_span("--grace", options.timing.grace), given_number("--powered", options.powered)};
   out.figures = {

@@ -109,7 +109,7 @@ report::Plot recovery_plot(const Recovery& model, report::PlotLine drawn, double
 }
 
 Outcome<void> check_recovery(const RecoveryOptions& options) {
-  DAYMARK_CHECK(check_count("--chips", options.chips, chip_limits));
+  DAYMARK_CHECK(check_count("--gpus", options.chips, chip_limits));
   DAYMARK_CHECK(check_span("--outage", options.outage));
   DAYMARK_CHECK(check_timing(options.timing));
   const double rate = options.chips / seconds_in(options.timing.renewal);
@@ -139,7 +139,7 @@ Outcome<Estimate> recovery_answer(const RecoveryOptions& options) {
       time_words(drawn.drain * seconds_in(hours(1))), span_words(options.outage),
       drawn.stopped == 0 ? "no GPU stops"
                          : percent_words(drawn.stopped / part.chips) + " of the GPUs stop");
-  out.given = {given_number("--chips", options.chips),
+  out.given = {given_number("--gpus", options.chips),
                given_span("--outage", options.outage),
                given_number("--capacity", options.capacity_per_s),
                given_span("--renewal", options.timing.renewal),

@@ -164,7 +164,7 @@ Outcome<Serving> serving_of(const Training& system, Layout wanted, const ServeWo
   if (out.weights_gb + out.cache_gb > *system.chip.mem_gb) {
     return refuse(errc::throughput_memory, system.model.name,
                   fmt::format("each GPU needs weights {:.1f} + cache {:.1f} = {:.1f} GB but has "
-                              "{:g} GB; lower --requests or --context, or raise --tp or --chips",
+                              "{:g} GB; lower --requests or --context, or raise --tp or --gpus",
                               out.weights_gb, out.cache_gb, out.weights_gb + out.cache_gb,
                               *system.chip.mem_gb));
   }

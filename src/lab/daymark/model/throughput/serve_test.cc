@@ -83,7 +83,7 @@ TEST(Serve, RefusesWhatDoesNotFit) {
   EXPECT_EQ(many.error().error.code, errc::throughput_memory);
   EXPECT_EQ(many.error().detail,
             "each GPU needs weights 8.8 + cache 1342.2 = 1350.9 GB but has 80 GB; lower --requests "
-            "or --context, or raise --tp or --chips");
+            "or --context, or raise --tp or --gpus");
   EXPECT_EQ(serving_of(server, {.tensor = 3}, {}).error().error.code, errc::throughput_layout);
   EXPECT_EQ(serving_of(server, {.expert = 8}, {}).error().error.code, errc::throughput_layout);
   EXPECT_EQ(serving_of(server, {}, {.requests = 0}).error().error.code, errc::usage_wrong);
