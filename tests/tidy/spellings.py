@@ -11,7 +11,8 @@ ROWS = re.findall(r'^DAYMARK_(?:GROUP\(|\w*COMMAND\(\w+, )"(.*?)", "(.*?)"', TEX
 PRESENT = {released: words for words, released in ROWS if released} | {words: words for words, _ in ROWS}
 OPTIONS = re.findall(r'^DAYMARK_RELEASED_OPTION\("(.*?)", "(.*?)", "(.*?)"\)', TEXT, re.M)
 # Names of formats and of signatures, such as "daymark pod name v1", and markers in stored pages only look like commands.
-COMMAND = re.compile(r"(?<![\w.-])(?<!begin: )(?<!end: )(?<!content=\")daymark (?:--json |--\S+ \S+ )*("
+# The machine "older" in the upgrade guide runs an earlier release.
+COMMAND = re.compile(r"(?<![\w.-])(?<!begin: )(?<!end: )(?<!content=\")(?<!older\$ )daymark (?:--json |--\S+ \S+ )*("
                      + "|".join(sorted(PRESENT, key=len, reverse=True)) + r")(?![\w./:=-])(?!(?: [a-z-]+){0,3} v\d)"
                      r"((?:\\\n|(?! -- |daymark |\\n)[^`\n|;&])*)")
 
