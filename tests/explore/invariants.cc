@@ -418,7 +418,7 @@ void usage_is_charged(const Case& c) {
            "usage is counted once");
 }
 
-/// docs/spec/governor-messages.md: no message changes what its row doesn't name.
+/// docs/reference/governor-messages.md: no message changes what its row doesn't name.
 void doors_hold(const Case& c) {
   if (c.step.action->op == 0 || !c.accepted() || c.step.action->sort == Sort::beacons) return;
   governor::PartSet allowed =

@@ -6,7 +6,7 @@
 //
 // A piece is accepted only while an approved image is not running yet, and is written to the
 // inactive slot. That slot's image starts only if it has the approved digest.
-// docs/spec/governor-messages.md lists both messages (doors.cc).
+// docs/reference/governor-messages.md lists both messages (doors.cc).
 #pragma once
 
 #include "daymark/governor/first_stage.h"

@@ -4,8 +4,8 @@
 //   response = [1, 0, result] / [1, error code, error field, error offset]
 //
 // Deterministic CBOR; the op fixes number, type and bound of the arguments.
-// docs/spec/governor-messages.md lists for every op who may send it, what it changes and what it
-// can never change.
+// docs/reference/governor-messages.md lists for every op who may send it, what it changes and what
+// it can never change.
 #pragma once
 
 #include <array>

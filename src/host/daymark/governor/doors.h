@@ -1,5 +1,5 @@
 // A table of every message that a chip accepts (a Door), with the parts of the state that it may
-// change. docs/spec/governor-messages.md is generated from it, and the model checker in
+// change. docs/reference/governor-messages.md is generated from it, and the model checker in
 // tests/explore compares each step with it.
 #pragma once
 
@@ -63,7 +63,7 @@ struct Door {
 /// Which of the saved parts differ.
 [[nodiscard]] PartSet changed_parts(const State& a, const State& b);
 
-/// docs/spec/governor-messages.md.
+/// docs/reference/governor-messages.md.
 [[nodiscard]] std::string print_doors();
 
 }  // namespace daymark::governor

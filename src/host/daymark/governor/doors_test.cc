@@ -15,10 +15,12 @@ namespace {
 using namespace daymark::governor::testing;
 
 TEST(DoorsTest, TheDocumentIsTheTable) {
-  const std::ifstream file(std::string(DAYMARK_SOURCE_DIR) + "/docs/spec/governor-messages.md");
+  const std::ifstream file(std::string(DAYMARK_SOURCE_DIR) +
+                           "/docs/reference/governor-messages.md");
   std::stringstream text;
   text << file.rdbuf();
-  EXPECT_EQ(text.str(), print_doors()) << "explore --command-list > docs/spec/governor-messages.md";
+  EXPECT_EQ(text.str(), print_doors())
+      << "explore --command-list > docs/reference/governor-messages.md";
 }
 
 /// What read_op knows has a row, and nothing else has.
