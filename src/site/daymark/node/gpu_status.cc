@@ -15,22 +15,14 @@ namespace daymark::node {
 
 namespace {
 
-std::string reported_text(const nlohmann::json& object, const char* name) {
-  return required_text_field(object, name).value_or("");
-}
-
-std::uint64_t reported_count(const nlohmann::json& value) {
-  return value.is_number_unsigned() ? value.get<std::uint64_t>() : 0;
-}
-
 /// An error that this version does not know, from an agent of another, keeps its text.
 agent::Problem reported_problem(const nlohmann::json& item) {
   const auto table = error_table();
-  const auto known = std::ranges::find(table, reported_text(item, "name"), &ErrorEntry::name);
-  Failure failure(errc::json_malformed, {}, reported_text(item, "text"));
+  const auto known = std::ranges::find(table, text_field(item, "name"), &ErrorEntry::name);
+  Failure failure(errc::json_malformed, {}, text_field(item, "text"));
   if (known != table.end())
-    failure = Failure(known->code, reported_text(item, "subject"), reported_text(item, "detail"));
-  return {reported_text(item, "step"), std::move(failure)};
+    failure = Failure(known->code, text_field(item, "subject"), text_field(item, "detail"));
+  return {text_field(item, "step"), std::move(failure)};
 }
 
 }  // namespace
@@ -48,13 +40,13 @@ Outcome<agent::AgentState> query_gpu(governor::Client& governor) {
 void add_agent_report(const std::string& state_file, agent::AgentState& state) {
   constexpr std::size_t size_max = std::size_t{1} << 20U;
   auto parsed = parse_json(read_text(state_file, size_max).value_or(""));
-  if (!parsed || reported_text(*parsed, "chip") != to_hex(state.chip.view())) return;
+  if (!parsed || text_field(*parsed, "chip") != to_hex(state.chip.view())) return;
   nlohmann::json& report = *parsed;
-  state.cycle = reported_count(report["cycle"]);
-  state.orders_applied = reported_count(report["orders_applied"]);
-  state.licences_accepted = reported_count(report["licences_accepted"]);
+  state.cycle = number_field(report, "cycle").value_or(0);
+  state.orders_applied = number_field(report, "orders_applied").value_or(0);
+  state.licences_accepted = number_field(report, "licences_accepted").value_or(0);
   state.licence_validity =
-      seconds(static_cast<std::uint32_t>(reported_count(report["licence_validity_s"])));
+      seconds(static_cast<std::uint32_t>(number_field(report, "licence_validity_s").value_or(0)));
   state.absent = report["absent"] == true;
   if (report["not_metered"].is_object())
     state.metering = std::unexpected(reported_problem(report["not_metered"]).failure);
@@ -63,9 +55,9 @@ void add_agent_report(const std::string& state_file, agent::AgentState& state) {
     for (const nlohmann::json& item : report["problems"])
       state.problems.push_back(reported_problem(item));
   }
-  if (state.denial.empty() || reported_text(report, "denial") != state.denial) return;
-  state.appeal_until = from_rfc3339(reported_text(report, "appeal_until")).value_or(UnixMillis{});
-  state.finding = from_hex_fixed<32>(reported_text(report, "finding")).value_or(Digest{});
+  if (state.denial.empty() || text_field(report, "denial") != state.denial) return;
+  state.appeal_until = time_field(report, "appeal_until").value_or(UnixMillis{});
+  state.finding = from_hex_fixed<32>(text_field(report, "finding")).value_or(Digest{});
 }
 
 std::vector<UpcomingEvent> upcoming_events(const governor::Status& status) {

@@ -16,18 +16,9 @@ namespace {
 
 using Json = nlohmann::json;
 
-std::string field_of(const Json& notification, const char* name) {
-  const Json& value = notification[name];
-  return value.is_string() ? value.get<std::string>() : "";
-}
-
-std::string compact_json(const Json& value) {
-  return print_json(value);
-}
-
 std::string headline_of(const Json& notification) {
   return (notification["status"] == "resolved" ? "Resolved: " : "") +
-         field_of(notification, "summary");
+         text_field(notification, "summary");
 }
 
 Outcome<void> wait_for_exit(supervisor::Process& process, Millis timeout, const std::string& log) {
@@ -53,7 +44,7 @@ Outcome<void> wait_for_exit(supervisor::Process& process, Millis timeout, const 
 std::string notification_text(const Json& notification) {
   std::string out = headline_of(notification) + "\n";
   if (notification["status"] == "resolved") return out;
-  if (const std::string action = field_of(notification, "action"); !action.empty())
+  if (const std::string action = text_field(notification, "action"); !action.empty())
     out += "  " + action + "\n";
   return out;
 }
@@ -66,13 +57,13 @@ Json alerts_of(const Json& notification, const std::string& fleet, UnixMillis no
              {"startsAt", to_rfc3339(now)},
              {"endsAt", to_rfc3339(end)}};
   for (const char* const name : {"kind", "subject", "severity", "revision"})
-    alert["labels"][name] = field_of(notification, name);
+    alert["labels"][name] = text_field(notification, name);
   for (const char* const name : {"status", "summary", "action", "deadline"})
-    alert["annotations"][name] = field_of(notification, name);
+    alert["annotations"][name] = text_field(notification, name);
   Json out = Json::array({alert});
   if (!notification.contains("replaces")) return out;
   // Alertmanager notifies again only if the labels differ, so each revision is an alert of its own.
-  alert["labels"]["revision"] = field_of(notification, "replaces");
+  alert["labels"]["revision"] = text_field(notification, "replaces");
   alert["annotations"]["status"] = "resolved";
   alert["endsAt"] = alert["startsAt"];
   out.push_back(std::move(alert));
@@ -82,7 +73,7 @@ Json alerts_of(const Json& notification, const std::string& fleet, UnixMillis no
 Deliver webhook_destination(std::string url, net::HttpAccess access, std::string fleet) {
   return [url = std::move(url), access = std::move(access),
           fleet = std::move(fleet)](const Json& notification) -> Outcome<void> {
-    const std::string body = compact_json(alerts_of(notification, fleet, SystemClock().now()));
+    const std::string body = print_json(alerts_of(notification, fleet, SystemClock().now()));
     const Outcome<net::HttpResponse> response = net::send_with_retries(
         "POST", [&] { return net::http_post(url, {body, "application/json"}, access, {}); });
     if (!response) return refuse(response.error().error.code, "webhook", response.error().detail);
@@ -97,10 +88,10 @@ Deliver command_destination(std::string command, std::string directory, Millis t
     const std::string log = directory + "/command.log";
     // The event's texts reach the shell only as data. They need no file, as the disk may be full.
     const supervisor::Command shell{
-        {"/usr/bin/env", "DAYMARK_EVENT_KIND=" + field_of(notification, "kind"),
-         "DAYMARK_EVENT_STATUS=" + field_of(notification, "status"),
+        {"/usr/bin/env", "DAYMARK_EVENT_KIND=" + text_field(notification, "kind"),
+         "DAYMARK_EVENT_STATUS=" + text_field(notification, "status"),
          "DAYMARK_EVENT_SUMMARY=" + headline_of(notification),
-         "DAYMARK_EVENT_JSON=" + compact_json(notification),
+         "DAYMARK_EVENT_JSON=" + print_json(notification),
          "DAYMARK_INPUT=" + notification_text(notification), "/bin/sh", "-c",
          R"(printf %s "$DAYMARK_INPUT" | /bin/sh -c "$1")", "sh", command},
         log};

@@ -8,6 +8,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/monitor/errors.h"
@@ -43,8 +44,7 @@ void follow_suspensions(Outbox& outbox, const authority::AuthorityClient& server
     if (!is_appeal && one["kind"] != name_of(EventKind::restriction)) continue;
     Event event{
         is_appeal ? EventKind::appeal : EventKind::restriction, one.value("subject", ""), {}};
-    if (one["deadline"].is_string())
-      event.deadline = from_rfc3339(one.value("deadline", "")).value_or(UnixMillis{});
+    event.deadline = time_field(one, "deadline").value_or(UnixMillis{});
     if (follow_suspension(event, server, now)) outbox.revise(event);
   }
 }

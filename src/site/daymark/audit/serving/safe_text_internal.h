@@ -3,8 +3,7 @@
 
 #include <string>
 
-#include <nlohmann/json.hpp>
-
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 
 namespace daymark::serving {
@@ -12,9 +11,7 @@ namespace daymark::serving {
 /// Returns the string field `name`, truncated to 200 bytes, or "" if there is none.
 [[nodiscard]] inline std::string safe_text_field(const nlohmann::json& object, const char* name) {
   constexpr std::size_t most = 200;
-  const auto found = object.is_object() ? object.find(name) : object.end();
-  if (found == object.end() || !found->is_string()) return {};
-  return sanitise(utf8_prefix(found->get_ref<const std::string&>(), most));
+  return sanitise(utf8_prefix(text_field(object, name), most));
 }
 
 }  // namespace daymark::serving

@@ -47,15 +47,15 @@ std::string name_in(std::string_view text) {
 }
 
 /// Pods that a controller creates only get their names after admission.
-std::string object_name(const ObjectField& request) {
-  const ObjectField metadata = request["object"]["metadata"];
-  for (const ObjectField& name : {request["name"], metadata["name"], metadata["generateName"]})
-    if (!name.text().empty()) return name_in(name.text());
+std::string object_name(const JsonNode& request) {
+  const JsonNode metadata = request["object"]["metadata"];
+  for (const JsonNode& name : {request["name"], metadata["name"], metadata["generateName"]})
+    if (!name.text_or_empty().empty()) return name_in(name.text_or_empty());
   return "?";
 }
 
-bool is_scale(const ObjectField& request) {
-  return request["subResource"].text() == "scale";
+bool is_scale(const JsonNode& request) {
+  return request["subResource"].text_or_empty() == "scale";
 }
 
 Outcome<json> parse_review(std::string_view body) {
@@ -76,21 +76,22 @@ Outcome<json> parse_review(std::string_view body) {
 
 Outcome<Review> read_review(const json& document) {
   std::optional<Failure> problem;
-  const ObjectField request(field_of(document, "request"), "request", problem);
+  const JsonFile file = object_file(problem);
+  const JsonNode request(json_field(document, "request"), file, "request");
   Review out;
-  out.uid = name_in(request["uid"].text());
+  out.uid = name_in(request["uid"].text_or_empty());
   if (out.uid.empty() && !problem)
     return refuse(errc::admission_review, "request.uid", "the field is missing");
-  out.space = name_in(request["namespace"].text());
-  out.kind = name_in(
-      (is_scale(request) ? request["resource"]["resource"] : request["kind"]["kind"]).text());
+  out.space = name_in(request["namespace"].text_or_empty());
+  out.kind = name_in((is_scale(request) ? request["resource"]["resource"] : request["kind"]["kind"])
+                         .text_or_empty());
   out.name = object_name(request);
-  out.operation = request["operation"].text();
+  out.operation = request["operation"].text_or_empty();
   out.dry_run = request["dryRun"].is_true();
   const bool stores = out.operation == "CREATE" || out.operation == "UPDATE";
   if (!stores && out.operation != "DELETE" && out.operation != "CONNECT")
-    request["operation"].must_be("CREATE, UPDATE, DELETE or CONNECT");
-  if (stores && !request["object"].exists()) request["object"].must_be("an object");
+    request["operation"].store_must_be("CREATE, UPDATE, DELETE or CONNECT");
+  if (stores && request["object"].is_null()) request["object"].store_must_be("an object");
   if (problem) return std::unexpected(*problem);
   return out;
 }
@@ -98,15 +99,16 @@ Outcome<Review> read_review(const json& document) {
 /// A malformed object counts as none, so that it can be corrected.
 GpuDemand need_of_stored(const json& object, const DemandContext& context) {
   std::optional<Failure> problem;
-  const GpuDemand out = need_of_object({object, {}, problem}, context);
+  const JsonFile file = object_file(problem);
+  const GpuDemand out = need_of_object({object, file}, context);
   return problem ? GpuDemand() : out;
 }
 
 /// The object as it is after a request to its `scale` subresource.
 json with_replicas(json object, std::uint64_t replicas) {
-  if (!field_of(object, "spec").is_object()) return object;
+  if (!json_field(object, "spec").is_object()) return object;
   json& spec = object["spec"];
-  if (field_of(field_of(spec, "pytorchReplicaSpecs"), "Worker").is_object()) {
+  if (json_field(json_field(spec, "pytorchReplicaSpecs"), "Worker").is_object()) {
     spec["pytorchReplicaSpecs"]["Worker"]["replicas"] = replicas;
   } else {
     spec["replicas"] = replicas;
@@ -115,30 +117,30 @@ json with_replicas(json object, std::uint64_t replicas) {
 }
 
 /// A Scale object only has the number of pods, and omits it if it is 0.
-Growth growth_of_scale(const ObjectField& request, const DemandContext& context) {
-  const std::uint64_t now = request["object"]["spec"]["replicas"].count(0);
-  const std::uint64_t before = request["oldObject"]["spec"]["replicas"].count(0);
+Growth growth_of_scale(const JsonNode& request, const DemandContext& context) {
+  const std::uint64_t now = count_of(request["object"]["spec"]["replicas"], 0);
+  const std::uint64_t before = count_of(request["oldObject"]["spec"]["replicas"], 0);
   if (now <= before) return {};
-  const ObjectField resource = request["resource"];
-  const json& object =
-      context.lookup.find({resource["group"].text() + "/" + resource["version"].text(),
-                           resource["resource"].text(), request["name"].text()});
+  const JsonNode resource = request["resource"];
+  const json& object = context.lookup.find(
+      {resource["group"].text_or_empty() + "/" + resource["version"].text_or_empty(),
+       resource["resource"].text_or_empty(), request["name"].text_or_empty()});
   const GpuDemand need = need_of_stored(with_replicas(object, now), context);
   const GpuDemand had = need_of_stored(with_replicas(object, before), context);
   if (need.parts <= had.parts) return {};
   return {.need = need, .is_size_only = had.parts > 0};
 }
 
-Growth growth_of(const ObjectField& request, const json& old_object, const DemandContext& context) {
+Growth growth_of(const JsonNode& request, const json& old_object, const DemandContext& context) {
   if (is_scale(request)) return growth_of_scale(request, context);
-  const ObjectField object = request["object"];
+  const JsonNode object = request["object"];
   const GpuDemand need = need_of_object(object, context);
   const GpuDemand had = need_of_stored(old_object, context);
   if (need.parts <= had.parts) return {};
   const Gang gang = find_gang(object, need, context);
   if (gang.need.parts > need.parts) return {gang.need, name_in(gang.label), true};
   // A template allocates nothing.
-  const bool is_template = request["kind"]["kind"].text() == "ResourceClaimTemplate";
+  const bool is_template = request["kind"]["kind"].text_or_empty() == "ResourceClaimTemplate";
   return {.need = need, .is_size_only = had.parts > 0 || is_template};
 }
 
@@ -185,8 +187,9 @@ Outcome<Verdict> decide_review(const Review& review, const json& request,
                       std::ranges::find(rules.exempt, review.space) != rules.exempt.end();
   if (exempt || (review.operation != "CREATE" && review.operation != "UPDATE")) return Verdict();
   std::optional<Failure> problem;
+  const JsonFile file = object_file(problem);
   ObjectLookup lookup(rules.fetch, review.space);
-  const Growth growth = growth_of({request, "request", problem}, field_of(request, "oldObject"),
+  const Growth growth = growth_of({request, file, "request"}, json_field(request, "oldObject"),
                                   {rules.names, lookup, rules.gpus_per_node});
   if (problem && !rules.observe) return std::unexpected(*problem);
   if (problem) return Verdict{.warning = unchecked_warning(review, *problem, rules.language)};
@@ -210,7 +213,7 @@ json answer_of(const Review& review, const Verdict& verdict) {
 Outcome<ReviewResponse> answer_review(std::string_view body, const ReviewRules& rules) {
   DAYMARK_TRY(const json asked, parse_review(body));
   DAYMARK_TRY(const Review review, read_review(asked));
-  DAYMARK_TRY(const Verdict verdict, decide_review(review, field_of(asked, "request"), rules));
+  DAYMARK_TRY(const Verdict verdict, decide_review(review, json_field(asked, "request"), rules));
   const json document{{"apiVersion", review_version},
                       {"kind", "AdmissionReview"},
                       {"response", answer_of(review, verdict)}};

@@ -1,4 +1,4 @@
-// Computes how many GPUs a Kubernetes object requests. Problems are reported by the fields that
+// Computes how many GPUs a Kubernetes object requests. Problems are reported by the nodes that
 // are passed in, and by the lookup.
 #pragma once
 
@@ -30,39 +30,26 @@ struct GpuTally {
   [[nodiscard]] GpuDemand total() const;
 };
 
-[[nodiscard]] std::uint64_t times_capped(std::uint64_t a, std::uint64_t b);
-
 /// The peak demand of one pod. For each resource, this is the larger of the containers plus the
 /// sidecars, and the largest init container plus the sidecars that start before it (KEP-753,
 /// "Resources calculation"). The pod's claims are added to that.
-[[nodiscard]] GpuTally need_of_pod(const ObjectField& spec, const DemandContext& context);
+[[nodiscard]] GpuTally need_of_pod(const JsonNode& spec, const DemandContext& context);
 
 /// The GPU parts in a ResourceList, such as {"nvidia.com/gpu": "8"}.
-[[nodiscard]] std::uint64_t parts_of_list(const ObjectField& list, const DemandContext& context);
+[[nodiscard]] std::uint64_t parts_of_list(const JsonNode& list, const DemandContext& context);
 
-/// The GPU parts in one unit of a resource. For a device class that is not listed by name, this
-/// looks up the class's driver.
-[[nodiscard]] std::uint32_t parts_of_resource(const std::string& name,
-                                              const DemandContext& context);
-
-/// The GPU parts that the spec of a ResourceClaim requests (device_claims.cc).
-[[nodiscard]] std::uint64_t parts_of_claim(const ObjectField& spec, const DemandContext& context);
-
-/// The GPUs in a pod's `resourceClaims`. A claim that does not exist yet counts as none.
-[[nodiscard]] GpuTally need_of_claims(const ObjectField& claims, const DemandContext& context);
-
-/// The largest set of GPUs that work together in an object (workload_kinds.cc): all pods of a Job
+/// The largest set of GPUs that work together in an object: all pods of a Job
 /// or a gang, but only one of several independent replicas. A suspended object needs nothing.
-[[nodiscard]] GpuDemand need_of_object(const ObjectField& object, const DemandContext& context);
+[[nodiscard]] GpuDemand need_of_object(const JsonNode& object, const DemandContext& context);
 
 struct Gang {
   std::string label;  ///< Such as "JobSet train". Empty if the object is not part of a gang.
   GpuDemand need;
 };
 
-/// Looks up the gang that a pod, Job or StatefulSet belongs to (gang_owner.cc). `own` is the demand
+/// Looks up the gang that a pod, Job or StatefulSet belongs to. `own` is the demand
 /// of the object itself.
-[[nodiscard]] Gang find_gang(const ObjectField& object, const GpuDemand& own,
+[[nodiscard]] Gang find_gang(const JsonNode& object, const GpuDemand& own,
                              const DemandContext& context);
 
 }  // namespace daymark::kubernetes

@@ -29,7 +29,8 @@ Outcome<GpuDemand> need_of_spec(const json& spec) {
   const AcceleratorNames names;
   ObjectLookup lookup({}, "default");
   std::optional<Failure> problem;
-  const GpuDemand need = need_of_object({json{{"spec", spec}}, {}, problem}, {names, lookup});
+  const JsonFile file = object_file(problem);
+  const GpuDemand need = need_of_object({json{{"spec", spec}}, file}, {names, lookup});
   if (problem) return std::unexpected(*problem);
   return need;
 }

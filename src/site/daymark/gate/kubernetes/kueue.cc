@@ -27,21 +27,21 @@ constexpr int retry_seconds = 300;
 
 /// True if `conditions` contains this type with the status True.
 bool has_condition(const json& status, std::string_view type) {
-  const json& conditions = field_of(status, "conditions");
+  const json& conditions = json_field(status, "conditions");
   return std::ranges::any_of(conditions, [&](const json& condition) {
-    return field_of(condition, "type") == type && field_of(condition, "status") == "True";
+    return json_field(condition, "type") == type && json_field(condition, "status") == "True";
   });
 }
 
-const json* check_named(const json& status, std::string_view name) {
-  for (const json& check : field_of(status, "admissionChecks"))
-    if (field_of(check, "name") == name) return &check;
+/// Returns the state of the admission check with this name, or null.
+json check_state(const json& status, std::string_view name) {
+  for (const json& check : json_field(status, "admissionChecks"))
+    if (json_field(check, "name") == name) return check;
   return nullptr;
 }
 
 bool waits_for(const json& status, std::string_view check) {
-  const json* const ours = check_named(status, check);
-  const bool undecided = ours != nullptr && field_of(*ours, "state") == "Pending";
+  const bool undecided = text_field(check_state(status, check), "state") == "Pending";
   const bool over = has_condition(status, "Admitted") || has_condition(status, "Finished") ||
                     has_condition(status, "Evicted");
   return undecided && has_condition(status, "QuotaReserved") && !over;
@@ -50,23 +50,23 @@ bool waits_for(const json& status, std::string_view check) {
 /// Kueue's `resourceUsage` is the total of all pods, and includes the claims that Kueue was
 /// configured to count. It can also omit or rename resources, so the template is counted too. With
 /// partial admission, the assigned `count` is smaller than the requested one.
-GpuTally need_of_pod_set(const ObjectField& set, const ObjectField& assigned,
+GpuTally need_of_pod_set(const JsonNode& set, const JsonNode& assigned,
                          const DemandContext& context) {
-  const std::uint64_t pods = assigned["count"].count(set["count"].count(1));
+  const std::uint64_t pods = count_of(assigned["count"], count_of(set["count"], 1));
   GpuTally out;
   out.add(need_of_pod(set["template"]["spec"], context), pods);
   const std::uint64_t used = parts_of_list(assigned["resourceUsage"], context);
   return used > out.total().parts ? GpuTally{used, pods} : out;
 }
 
-GpuDemand need_of_workload(const ObjectField& workload, const DemandContext& context) {
-  const ObjectField admission = workload["status"]["admission"];
-  std::map<std::string, ObjectField> assignments;
-  for (const ObjectField& assigned : admission["podSetAssignments"].items())
-    assignments.emplace(assigned["name"].text(), assigned);
+GpuDemand need_of_workload(const JsonNode& workload, const DemandContext& context) {
+  const JsonNode admission = workload["status"]["admission"];
+  std::map<std::string, JsonNode> assignments;
+  for (const JsonNode& assigned : admission["podSetAssignments"].items_or_none())
+    assignments.emplace(assigned["name"].text_or_empty(), assigned);
   GpuTally out;
-  for (const ObjectField& set : workload["spec"]["podSets"].items()) {
-    const auto found = assignments.find(set["name"].text());
+  for (const JsonNode& set : workload["spec"]["podSets"].items_or_none()) {
+    const auto found = assignments.find(set["name"].text_or_empty());
     out.add(need_of_pod_set(set, found == assignments.end() ? set : found->second, context));
   }
   return out.total();
@@ -95,10 +95,6 @@ OrderedJson object_of(std::string_view api, const char* kind, OrderedJson metada
           {"metadata", std::move(metadata)}};
 }
 
-std::string dumped(const OrderedJson& object) {
-  return print_json(object);
-}
-
 }  // namespace
 
 std::string_view name_of(CheckState state) {
@@ -118,23 +114,24 @@ Outcome<std::optional<WaitingWorkload>> read_workload(const json& workload, std:
                                                       const AcceleratorNames& names,
                                                       const ObjectFetch& fetch,
                                                       std::uint32_t gpus_per_node) {
-  const json& metadata = field_of(workload, "metadata");
+  const json& metadata = json_field(workload, "metadata");
   WaitingWorkload out;
   DAYMARK_TRY(out.name, required_text_field(metadata, "name"));
   DAYMARK_TRY(out.space, required_text_field(metadata, "namespace"));
   DAYMARK_TRY(out.version, required_text_field(metadata, "resourceVersion"));
-  const json& status = field_of(workload, "status");
+  const json& status = json_field(workload, "status");
   if (!waits_for(status, check)) return std::nullopt;
   std::optional<Failure> problem;
+  const JsonFile file = object_file(problem);
   ObjectLookup lookup(fetch, out.space);
-  out.need = need_of_workload({workload, out.name, problem}, {names, lookup, gpus_per_node});
+  out.need = need_of_workload({workload, file, out.name}, {names, lookup, gpus_per_node});
   if (problem) return std::unexpected(*problem);
   // Only a network or server failure goes away by itself. Waiting for anything else, such as the
   // rights that the manifests of earlier releases lack, would hold the workload for ever.
   const std::optional<Failure>& unread = lookup.problem();
   if (unread && entry_of(unread->error.code).name.starts_with("net_")) out.unread = unread;
   out.uid = text_field(metadata, "uid");
-  out.message = text_field(*check_named(status, check), "message");
+  out.message = text_field(check_state(status, check), "message");
   return out;
 }
 
@@ -167,22 +164,22 @@ std::string print_check(const WaitingWorkload& workload, const CheckVerdict& ver
   if (verdict.state == CheckState::retry && api != "v1beta1")
     state["requeueAfterSeconds"] = retry_seconds;
   out["status"]["admissionChecks"] = OrderedJson::array({std::move(state)});
-  return dumped(out);
+  return print_json(out);
 }
 
 Outcome<std::optional<std::string>> activate_check(std::string_view text, std::string_view api,
                                                    UnixMillis now) {
   constexpr const char* subject = "AdmissionCheck";
   DAYMARK_TRY(const json check, about(parse_json(text, object_depth_max), subject));
-  const json& metadata = field_of(check, "metadata");
+  const json& metadata = json_field(check, "metadata");
   DAYMARK_TRY(const std::string name, about(required_text_field(metadata, "name"), subject));
-  const std::string controller = text_field(field_of(check, "spec"), "controllerName");
+  const std::string controller = text_field(json_field(check, "spec"), "controllerName");
   if (controller != kueue_controller_name) {
     return refuse(
         errc::admission_check, name,
         fmt::format("its controllerName is {}, not {}", controller, kueue_controller_name));
   }
-  if (has_condition(field_of(check, "status"), "Active")) return std::nullopt;
+  if (has_condition(json_field(check, "status"), "Active")) return std::nullopt;
   OrderedJson out = object_of(api, subject, {{"name", name}});
   out["status"]["conditions"] =
       OrderedJson::array({{{"type", "Active"},
@@ -191,7 +188,7 @@ Outcome<std::optional<std::string>> activate_check(std::string_view text, std::s
                            {"message", "Daymark checks each workload against the GPUs' licences."},
                            {"lastTransitionTime", moment(now)},
                            {"observedGeneration", count_field(metadata, "generation", 1)}}});
-  return dumped(out);
+  return print_json(out);
 }
 
 }  // namespace daymark::kubernetes

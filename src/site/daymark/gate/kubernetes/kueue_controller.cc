@@ -25,7 +25,7 @@ constexpr std::size_t event_size_max = std::size_t{32} << 20U;
 constexpr unsigned gone = 410;
 
 std::string version_of(const json& object) {
-  return text_field(field_of(object, "metadata"), "resourceVersion");
+  return text_field(json_field(object, "metadata"), "resourceVersion");
 }
 
 /// Describes an error response, including the message if the body is a Kubernetes Status.
@@ -95,8 +95,8 @@ Outcome<void> KueueController::find_version() {
     return refuse(errc::admission_kueue, "kueue.x-k8s.io", "Kueue is not installed");
   DAYMARK_TRY(const json group, document_of(answer, path));
   for (const char* const known : {"v1beta2", "v1beta1"}) {
-    for (const json& served : field_of(group, "versions"))
-      if (api_.empty() && field_of(served, "version") == known) api_ = known;
+    for (const json& served : json_field(group, "versions"))
+      if (api_.empty() && json_field(served, "version") == known) api_ = known;
   }
   if (api_.empty()) {
     return refuse(errc::admission_kueue, "kueue.x-k8s.io",
@@ -130,10 +130,10 @@ Outcome<void> KueueController::list() {
     const std::string path = path_of(
         fmt::format("workloads?limit={}{}{}", page_size, more.empty() ? "" : "&continue=", more));
     DAYMARK_TRY(const json page, document_of(cluster_.get(path), path));
-    for (const json& workload : field_of(page, "items"))
+    for (const json& workload : json_field(page, "items"))
       DAYMARK_CHECK(decide(workload));
     version = version_of(page);
-    more = text_field(field_of(page, "metadata"), "continue");
+    more = text_field(json_field(page, "metadata"), "continue");
   } while (!more.empty());
   resume_version_ = std::move(version);
   return {};
@@ -180,7 +180,7 @@ Outcome<void> KueueController::watch() {
 Outcome<void> KueueController::handle_event(std::string_view line) {
   DAYMARK_TRY(const json event, about(parse_json(line, answer_depth), "watch"));
   const std::string type = text_field(event, "type");
-  const json& object = field_of(event, "object");
+  const json& object = json_field(event, "object");
   if (type == "ERROR") {
     const bool is_old = count_field(object, "code", 0) == gone;
     resume_version_.clear();

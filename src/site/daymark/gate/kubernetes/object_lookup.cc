@@ -25,6 +25,12 @@ bool is_api_version(std::string_view text) {
 
 }  // namespace
 
+std::uint64_t count_field(const nlohmann::json& object, std::string_view name,
+                          std::uint64_t otherwise) {
+  if (!json_field(object, name).is_number_integer()) return otherwise;
+  return std::min(number_field(object, name).value_or(0), count_max);
+}
+
 const nlohmann::json& ObjectLookup::find(const ObjectAddress& address) {
   static const nlohmann::json none;
   const bool is_valid = is_api_version(address.api) && is_object_name(address.resource) &&
@@ -40,8 +46,8 @@ const nlohmann::json& ObjectLookup::find(const ObjectAddress& address) {
   return objects_[path] = object ? *std::move(object) : nlohmann::json();
 }
 
-ObjectField ObjectLookup::read(const ObjectAddress& address) {
-  return {find(address), address.resource + "/" + address.name, problem_};
+JsonNode ObjectLookup::read(const ObjectAddress& address) {
+  return {find(address), file_, address.resource + "/" + address.name};
 }
 
 Outcome<nlohmann::json> ObjectLookup::fetch(const std::string& path) const {

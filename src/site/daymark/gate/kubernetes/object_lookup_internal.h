@@ -1,13 +1,36 @@
-// Fetches the objects that a workload refers to: its owner, its claims and their device classes.
+// Reads Kubernetes objects, and fetches those that a workload refers to: its owner, its claims and
+// their device classes. As in Kubernetes, null is the same as a missing field.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <functional>
 #include <map>
 
-#include "daymark/gate/kubernetes/object_field_internal.h"
+#include "daymark/base/json.h"
+#include "daymark/gate/admission_errors.h"
 
 namespace daymark::kubernetes {
+
+/// The deepest real object that we have seen had 20 levels.
+inline constexpr int object_depth_max = 64;
+
+/// A cap on counts that is larger than any cluster, and small enough to prevent overflow.
+inline constexpr std::uint64_t count_max = std::uint64_t{1} << 50U;
+
+/// Nodes of the result store the first field of a wrong type in `problem`. Both must outlive them.
+[[nodiscard]] inline JsonFile object_file(std::optional<Failure>& problem) {
+  return {.name = {}, .code = errc::admission_field, .first_problem = &problem};
+}
+
+/// Reads a non-negative integer, capped at count_max.
+[[nodiscard]] inline std::uint64_t count_of(const JsonNode& node, std::uint64_t otherwise) {
+  return std::min(node.number_or(otherwise), count_max);
+}
+
+/// Like count_of, but a negative number reads as 0, and a wrong type is not a problem.
+[[nodiscard]] std::uint64_t count_field(const nlohmann::json& object, std::string_view name,
+                                        std::uint64_t otherwise);
 
 /// Returns the object at an API path. Errors: those of object_in.
 using ObjectFetch = std::function<Outcome<std::string>(const std::string& path)>;
@@ -27,12 +50,15 @@ class ObjectLookup {
   ObjectLookup(ObjectFetch fetch, std::string space)
       : fetch_(std::move(fetch)), space_(std::move(space)) {}
 
+  ObjectLookup(const ObjectLookup&) = delete;
+  ObjectLookup& operator=(const ObjectLookup&) = delete;
+
   /// Returns null if the object does not exist or can't be read, or if a part of the address is not
   /// a valid Kubernetes name.
   [[nodiscard]] const nlohmann::json& find(const ObjectAddress& address);
 
-  /// The same as a field, whose wrong types are reported by `problem`.
-  [[nodiscard]] ObjectField read(const ObjectAddress& address);
+  /// Like find(), but returns a node, whose wrong types are reported by problem().
+  [[nodiscard]] JsonNode read(const ObjectAddress& address);
 
   /// The first reason why an object could not be read. A missing object is not a problem.
   [[nodiscard]] const std::optional<Failure>& problem() const { return problem_; }
@@ -45,6 +71,7 @@ class ObjectLookup {
   std::chrono::steady_clock::time_point start_ = std::chrono::steady_clock::now();
   std::map<std::string, nlohmann::json> objects_;  ///< Keyed by path.
   std::optional<Failure> problem_;
+  JsonFile file_ = object_file(problem_);
 };
 
 }  // namespace daymark::kubernetes

@@ -25,12 +25,9 @@ std::optional<Failure> parse_refusal(const net::HttpResponse& response) {
   if (!body) return std::nullopt;
   const auto clause = required_text_field(*body, "clause");
   const auto detail = required_text_field(*body, "detail");
-  if (!clause || !detail || !body->contains("error")) return std::nullopt;
-  const nlohmann::json& error = (*body)["error"];
-  const bool has_code = error.is_object() && error.contains("code") &&
-                        error["code"].is_number_unsigned() && error["code"] <= 0xFFFF;
-  if (!has_code) return std::nullopt;
-  return Failure(Errc{error["code"].get<std::uint16_t>()}, *clause, *detail);
+  const auto code = number_field(json_field(*body, "error"), "code");
+  if (!clause || !detail || !code || *code > 0xFFFF) return std::nullopt;
+  return Failure(Errc{static_cast<std::uint16_t>(*code)}, *clause, *detail);
 }
 
 }  // namespace

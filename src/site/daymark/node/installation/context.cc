@@ -114,7 +114,7 @@ Outcome<bool> report_names(const authority::AuthorityClient& server,
                            std::span<const ContextChip> chips, std::string_view gate_opening) {
   nlohmann::json fields = nlohmann::json::object();
   if (!gate_opening.empty())
-    fields["gate_opening"] = nlohmann::json::parse(gate_opening, nullptr, false);
+    fields["gate_opening"] = parse_json(gate_opening).value_or(nlohmann::json());
   return report_host(server, chips, fields);
 }
 
