@@ -1,6 +1,5 @@
 daymark_library(agent
-  SOURCES beacon_mesh.cc image_build.cc last_state.cc
-    metering/usage_backlog.cc metering/usage_recorder.cc
+  SOURCES beacon_mesh.cc image_build.cc last_state.cc metering/usage_recorder.cc
     agent.cc agent_metrics.cc agent_state.cc applicant.cc attestation.cc beacon_finder.cc burst.cc burst_message.cc enrolment.cc fence_watch.cc firmware_process.cc governor_host.cc governor_process.cc metering/job_account.cc metering/live_meter.cc machine.cc metering/meter.cc
     metering/meter_core.cc metering/meter_sources.cc metering/metering_state.cc
     offers.cc outbox.cc progress_summary.cc ranging_client.cc round.cc transport.cc words.cc

@@ -14,7 +14,7 @@
 #include <vector>
 
 #include "daymark/agent/fence_watch.h"
-#include "daymark/agent/metering/usage_backlog.h"
+#include "daymark/agent/metering/usage_recorder.h"
 #include "daymark/agent/offers.h"
 #include "daymark/agent/outbox.h"
 #include "daymark/agent/ranging_client.h"

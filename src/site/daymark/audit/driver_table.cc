@@ -1,11 +1,10 @@
-#include "daymark/audit/driver_table.h"
-
 #include <algorithm>
 #include <set>
 #include <spanstream>
 
 #include <fmt/format.h>
 
+#include "daymark/audit/driver_interface.h"
 #include "daymark/audit/errors.h"
 #include "daymark/audit/vulnerabilities.h"
 #include "daymark/base/input/table_reader.h"

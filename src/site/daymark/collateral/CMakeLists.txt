@@ -1,4 +1,4 @@
 daymark_library(collateral
-  SOURCES amd.cc downloads.cc fetch.cc intel.cc nvidia.cc
+  SOURCES amd.cc fetch.cc intel.cc nvidia.cc
   DEPENDS daymark::evidence_cvm daymark::net
   PRIVATE_DEPENDS OpenSSL::Crypto fmt::fmt)

@@ -4,7 +4,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
-#include "daymark/collateral/vendors_internal.h"
+#include "daymark/collateral/downloads_internal.h"
 #include "daymark/evidence/cvm/errors.h"
 #include "daymark/evidence/cvm/quote_verdict.h"
 

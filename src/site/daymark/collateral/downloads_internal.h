@@ -7,6 +7,8 @@
 #include <string>
 
 #include "daymark/collateral/fetch.h"
+#include "daymark/evidence/cvm/find_answer.h"
+#include "daymark/evidence/cvm/roots.h"
 
 namespace daymark::collateral {
 
@@ -69,5 +71,22 @@ class Downloads {
   std::set<std::string> missing_;
   FetchReport report_;
 };
+
+// The clients of the vendors' services. Each returns an error if the evidence does not say what to
+// request. Failed requests are recorded in Downloads.
+
+struct VendorTrust {
+  cvm::VendorRoots roots;
+  evidence::NvidiaVerifier reports;
+  evidence::ChainVerifier chains;
+  evidence::RimVerifier rims;
+};
+
+[[nodiscard]] Result<void> fetch_intel(ByteView content, const cvm::Signer& root,
+                                       Downloads& downloads);
+[[nodiscard]] Result<void> fetch_amd(const cvm::EvidenceGroup& group, const cvm::VendorRoots& roots,
+                                     Downloads& downloads);
+[[nodiscard]] Result<void> fetch_nvidia(const evidence::EvidenceItem& item,
+                                        const VendorTrust& trust, Downloads& downloads);
 
 }  // namespace daymark::collateral

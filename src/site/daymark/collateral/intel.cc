@@ -3,7 +3,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/collateral/vendors_internal.h"
+#include "daymark/collateral/downloads_internal.h"
 #include "daymark/evidence/cvm/errors.h"
 
 namespace daymark::collateral {

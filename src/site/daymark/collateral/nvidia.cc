@@ -6,7 +6,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/collateral/vendors_internal.h"
+#include "daymark/collateral/downloads_internal.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_json.h"
 #include "daymark/evidence/json_tree.h"

@@ -9,6 +9,23 @@
 
 namespace daymark::device::internal {
 
+Outcome<void> LibraryDriver::check(unsigned chip) const {
+  if (chip < chips()) return {};
+  return refuse(errc::device_number, fmt::format("{} GPU {}", names_.vendor, chip));
+}
+
+std::unexpected<Failure> LibraryDriver::refused(Errc error, unsigned chip, int code) const {
+  return refuse(error, fmt::format("{} GPU {}", names_.vendor, chip),
+                fmt::format("{} returned {}", names_.library, code));
+}
+
+usage::Sample LibraryDriver::begin_sample(unsigned chip, TickMillis now) const {
+  usage::Sample out;
+  out.gpu = chip;
+  out.at = now - start_;
+  return out;
+}
+
 namespace {
 
 void sample_card(const LibraryCard& card, ChipReading& reading, usage::Sample& out) {

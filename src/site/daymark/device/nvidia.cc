@@ -1,14 +1,283 @@
 #include "daymark/device/nvidia.h"
 
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstring>
+#include <expected>
+#include <memory>
+#include <optional>
+#include <span>
+#include <utility>
+#include <vector>
+
 #include <fmt/format.h>
 
+#include "daymark/base/failure.h"
+#include "daymark/base/units.h"
+#include "daymark/device/driver.h"
 #include "daymark/device/errors.h"
-#include "daymark/device/library_driver_internal.h"
-#include "daymark/device/nvml_attestation_internal.h"
-#include "daymark/device/nvml_condition_internal.h"
+#include "daymark/device/library_chips_internal.h"
 #include "daymark/device/nvml_inventory.h"
-#include "daymark/device/nvml_processes_internal.h"
-#include "daymark/device/tensor_activity_internal.h"
+#include "daymark/device/nvml_library.h"
+#include "daymark/device/nvml_reading_internal.h"
+#include "daymark/device/nvml_types_internal.h"
+
+namespace daymark::device::internal {
+
+namespace {
+
+// How busy the tensor pipes of an NVIDIA GPU were, by NVML's GPU performance monitoring (Hopper and
+// newer).
+
+/// The library must outlive it. One thread at a time.
+class TensorActivity {
+ public:
+  TensorActivity(const NvmlLibrary& library, NvmlDevice device);
+  ~TensorActivity();
+  TensorActivity(const TensorActivity&) = delete;
+  TensorActivity& operator=(const TensorActivity&) = delete;
+  TensorActivity(TensorActivity&&) = delete;
+  TensorActivity& operator=(TensorActivity&&) = delete;
+
+  /// Share of the time since the last call, 0 to 1; none at first, where the GPU offers none, and
+  /// within a tenth of a second, which is too short to measure.
+  [[nodiscard]] std::optional<double> read(TickMillis now);
+
+ private:
+  [[nodiscard]] bool take_sample(void* into) const;
+
+  const NvmlLibrary& library_;
+  NvmlDevice device_;
+  std::array<void*, 2> samples_{};  ///< the older one first
+  std::optional<TickMillis> taken_;
+  bool offered_ = false;
+};
+
+TensorActivity::TensorActivity(const NvmlLibrary& library, NvmlDevice device)
+    : library_(library), device_(device) {
+  nvml::GpmSupport support{nvml::gpm_support_version, 0};
+  const int code = library.call("nvmlGpmQueryDeviceSupport", device, static_cast<void*>(&support));
+  offered_ = code == nvml_code::success && support.is_supported != 0;
+  for (void*& sample : samples_)
+    offered_ = offered_ && library.call("nvmlGpmSampleAlloc", &sample) == nvml_code::success;
+}
+
+TensorActivity::~TensorActivity() {
+  for (void* const sample : samples_) {
+    if (sample != nullptr) (void)library_.call("nvmlGpmSampleFree", sample);
+  }
+}
+
+bool TensorActivity::take_sample(void* into) const {
+  return library_.call("nvmlGpmSampleGet", device_, into) == nvml_code::success;
+}
+
+std::optional<double> TensorActivity::read(TickMillis now) {
+  constexpr Millis shortest{100};
+  if (!offered_ || (taken_ && now - *taken_ <= shortest)) return std::nullopt;
+  if (!take_sample(samples_[1])) return std::nullopt;
+  const bool is_first = !std::exchange(taken_, now);
+  std::swap(samples_[0], samples_[1]);
+  if (is_first) return std::nullopt;
+  // After the exchange the newer sample stands first.
+  nvml::GpmMetrics query{nvml::gpm_metrics_version, 1, samples_[1], samples_[0], {}};
+  query.metrics[0].id = nvml::gpm_any_tensor;
+  const int code = library_.call("nvmlGpmMetricsGet", static_cast<void*>(&query));
+  const nvml::GpmMetric& answer = query.metrics[0];
+  const bool is_share = answer.value >= 0 && answer.value <= 100;
+  if (code != nvml_code::success || answer.code != nvml_code::success || !is_share) {
+    return std::nullopt;
+  }
+  return answer.value / 100;
+}
+
+constexpr unsigned percent_max = 100;
+
+/// The positions in `field_ids`.
+enum FieldPlace : std::size_t { memory_celsius, replays, rows_corrected, rows_lost, row_failure };
+
+constexpr std::array field_ids{nvml::field_memory_temperature, nvml::field_pcie_replays,
+                               nvml::field_rows_corrected, nvml::field_rows_uncorrected,
+                               nvml::field_row_failure};
+
+std::optional<std::uint64_t> field_count(const nvml::FieldValue& field) {
+  if (field.code != nvml_code::success) return std::nullopt;
+  if (field.type == nvml::type_unsigned_int) return static_cast<unsigned>(field.bits);
+  if (field.type == nvml::type_unsigned_long || field.type == nvml::type_unsigned_long_long)
+    return field.bits;
+  return std::nullopt;
+}
+
+void read_fields(NvmlReading& reading, Condition& out) {
+  std::array<nvml::FieldValue, field_ids.size()> fields;
+  for (std::size_t i = 0; i < fields.size(); ++i)
+    fields[i].id = field_ids[i];
+  const int count = static_cast<int>(fields.size());
+  if (reading.call("nvmlDeviceGetFieldValues", count, fields.data()) != nvml_code::success) return;
+  // A board without this sensor answers 0.
+  const auto degrees = field_count(fields[memory_celsius]);
+  if (degrees && *degrees > 0) out.memory_celsius = static_cast<double>(*degrees);
+  out.pcie_replays = field_count(fields[replays]);
+  out.rows_remapped_corrected = field_count(fields[rows_corrected]);
+  out.rows_remapped_uncorrected = field_count(fields[rows_lost]);
+  if (const auto failed = field_count(fields[row_failure])) out.row_remap_failed = *failed != 0;
+}
+
+void read_memory(NvmlReading& reading, Condition& out) {
+  if (const auto newer =
+          reading.get_versioned<nvml::MemoryV2>("nvmlDeviceGetMemoryInfo_v2", {nvml::memory_v2})) {
+    out.memory_used = newer->used;
+    out.memory_free = newer->free;
+  } else if (const auto older = reading.get<nvml::Memory>("nvmlDeviceGetMemoryInfo")) {
+    out.memory_used = older->used;
+    out.memory_free = older->free;
+  }
+}
+
+/// Share of time in which an engine for video worked.
+std::optional<double> engine_busy(NvmlReading& reading, FunctionName engine) {
+  unsigned percent = 0;
+  unsigned period_us = 0;
+  const int code = reading.call(engine, &percent, &period_us);
+  if (code != nvml_code::success || percent > percent_max) return std::nullopt;
+  return percent / 100.0;
+}
+
+/// What the device has no value for is absent. Ask `reading` afterwards whether it is lost.
+Condition read_condition(NvmlReading& reading) {
+  Condition out;
+  out.celsius = reading.get<unsigned>("nvmlDeviceGetTemperature", nvml::sensor_gpu);
+  out.memory_mhz = reading.get<unsigned>("nvmlDeviceGetClockInfo", nvml::clock_memory);
+  const auto busy = reading.get<nvml::Utilization>("nvmlDeviceGetUtilizationRates");
+  if (busy && busy->memory <= percent_max) out.memory_busy = busy->memory / 100.0;
+  out.encoder_busy = engine_busy(reading, "nvmlDeviceGetEncoderUtilization");
+  out.decoder_busy = engine_busy(reading, "nvmlDeviceGetDecoderUtilization");
+  read_memory(reading, out);
+  read_fields(reading, out);
+  return out;
+}
+
+/// Linux has no process with a number above it. Drivers 535.43 to 535.86 write records longer than
+/// they declare, and what then stands in a number's place is mostly none.
+constexpr unsigned pid_max = 1U << 22U;
+/// Room a record, whatever the driver writes.
+constexpr std::size_t room = 32;
+
+/// A list of processes and the length of its records, which begin with the process's number.
+struct ProcessList {
+  FunctionName name;
+  std::size_t record;
+};
+
+/// The newest function first: a driver has those up to its own age.
+using Ages = std::array<ProcessList, 3>;
+
+constexpr std::array<Ages, 3> lists{
+    Ages{ProcessList{"nvmlDeviceGetComputeRunningProcesses_v3", nvml::process_v2_size},
+         ProcessList{"nvmlDeviceGetComputeRunningProcesses_v2", nvml::process_v2_size},
+         ProcessList{"nvmlDeviceGetComputeRunningProcesses", nvml::process_v1_size}},
+    Ages{ProcessList{"nvmlDeviceGetGraphicsRunningProcesses_v3", nvml::process_v2_size},
+         ProcessList{"nvmlDeviceGetGraphicsRunningProcesses_v2", nvml::process_v2_size},
+         ProcessList{"nvmlDeviceGetGraphicsRunningProcesses", nvml::process_v1_size}},
+    Ages{ProcessList{"nvmlDeviceGetMPSComputeRunningProcesses_v3", nvml::process_v2_size},
+         ProcessList{"nvmlDeviceGetMPSComputeRunningProcesses_v2", nvml::process_v2_size},
+         ProcessList{"nvmlDeviceGetMPSComputeRunningProcesses", nvml::process_v1_size}}};
+
+void add_numbers(std::span<const std::byte> records, std::size_t record, std::vector<int>& out) {
+  for (std::size_t at = 0; at + record <= records.size(); at += record) {
+    unsigned pid = 0;
+    std::memcpy(&pid, &records[at], sizeof(pid));
+    if (pid > 0 && pid <= pid_max) out.push_back(static_cast<int>(pid));
+  }
+}
+
+/// Processes start between two calls: room is made until all fit.
+int read_list(NvmlReading& reading, const ProcessList& list, std::vector<int>& out) {
+  constexpr unsigned most = 1U << 16U;
+  std::vector<std::byte> records;
+  for (unsigned places = 32; places <= most;) {
+    records.resize(places * room);
+    unsigned count = places;
+    const int code = reading.call(list.name, &count, static_cast<void*>(records.data()));
+    if (code == nvml_code::success) {
+      const std::size_t length = std::min(count, places) * list.record;
+      add_numbers(std::span(records).first(length), list.record, out);
+    }
+    if (code != nvml_code::insufficient_size) return code;
+    places = std::max(places, std::min(count, most)) * 2;
+  }
+  return nvml_code::insufficient_size;
+}
+
+int read_newest(NvmlReading& reading, const Ages& ages, std::vector<int>& out) {
+  int code = nvml_code::function_not_found;
+  for (const ProcessList& list : ages) {
+    code = read_list(reading, list, out);
+    if (code != nvml_code::function_not_found) break;
+  }
+  return code;
+}
+
+/// Their numbers as the host counts them, each once, ascending. The error is NVML's code, where no
+/// list could be had.
+std::expected<std::vector<int>, int> read_processes(NvmlReading& reading) {
+  std::vector<int> out;
+  bool answered = false;
+  int refused = nvml_code::success;
+  for (const Ages& ages : lists) {
+    const int code = read_newest(reading, ages, out);
+    answered = answered || code == nvml_code::success;
+    if (refused == nvml_code::success) refused = code;
+  }
+  if (!answered) return std::unexpected(refused);
+  std::ranges::sort(out);
+  const auto repeated = std::ranges::unique(out);
+  out.erase(repeated.begin(), repeated.end());
+  return out;
+}
+
+/// Leaves out an instance whose size or processes NVML does not tell.
+std::vector<MigInstance> read_mig_instances(const NvmlLibrary& library, NvmlReading& reading) {
+  constexpr unsigned instances_max = 64;
+  std::vector<MigInstance> out;
+  if (!reading.mig_mode().value_or(false)) return out;
+  const unsigned count = reading.get<unsigned>("nvmlDeviceGetMaxMigDeviceCount").value_or(0);
+  for (unsigned index = 0; index < std::min(count, instances_max); ++index) {
+    const auto device = reading.get<NvmlDevice>("nvmlDeviceGetMigDeviceHandleByIndex", index);
+    if (!device) continue;
+    NvmlReading instance(library, *device);
+    const auto attributes = instance.get<nvml::MigAttributes>("nvmlDeviceGetAttributes_v2");
+    auto processes = read_processes(instance);
+    if (attributes && processes)
+      out.push_back({index, attributes->compute_slices, *std::move(processes)});
+  }
+  return out;
+}
+
+/// The error is NVML's code: not_supported outside confidential mode.
+std::expected<Attestation, int> read_attestation(NvmlReading& reading, const ByteArray<32>& nonce) {
+  const auto signed_report = std::make_unique<nvml::AttestationReport>();
+  signed_report->nonce = nonce;
+  int code = reading.call("nvmlDeviceGetConfComputeGpuAttestationReport", signed_report.get());
+  if (code != nvml_code::success) return std::unexpected(code);
+  const auto chains = std::make_unique<nvml::CertificateChains>();
+  code = reading.call("nvmlDeviceGetConfComputeGpuCertificate", chains.get());
+  if (code != nvml_code::success) return std::unexpected(code);
+  const auto& report = signed_report->report;
+  const auto& chain = chains->attestation;
+  Attestation out;
+  out.kind = "nvidia-spdm";
+  out.report.assign(report.data(),
+                    report.data() + std::min<std::size_t>(signed_report->size, report.size()));
+  out.chain.assign(chain.data(), std::min<std::size_t>(chains->attestation_size, chain.size()));
+  out.chain.resize(std::min(out.chain.find('\0'), out.chain.size()));
+  return out;
+}
+
+}  // namespace
+
+}  // namespace daymark::device::internal
 
 namespace daymark::device {
 

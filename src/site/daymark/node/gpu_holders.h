@@ -7,19 +7,79 @@
 #pragma once
 
 #include <deque>
+#include <filesystem>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
 #include "daymark/base/mutex.h"
-#include "daymark/node/job_ends.h"
+#include "daymark/base/time.h"
 #include "daymark/node/job_finder.h"
+#include "daymark/node/job_notes.h"
 #include "daymark/node/job_shares.h"
 #include "daymark/node/metrics.h"
-#include "daymark/node/pod_assignments.h"
 
 namespace daymark::node {
+
+// Notices that a job has ended although its record is still there, as after a missed epilog.
+//
+// Slurm and the kubelet create a cgroup for each job and remove it when the job ends. A job whose
+// cgroup was never seen, or comes and goes with its steps, lasts as long as its record.
+
+/// Not thread-safe.
+class JobEnds {
+ public:
+  /// `cgroups` is the directory below which the cgroup file systems are mounted. `state_file` keeps
+  /// the cgroups that were seen across a restart, unless it is empty. `clock` must outlive this
+  /// object.
+  JobEnds(std::string cgroups, std::string state_file, Clock& clock);
+
+  /// True if the job was seen to have a cgroup, and it does not exist now.
+  [[nodiscard]] bool has_ended(const JobNote& note);
+
+  [[nodiscard]] bool has_cgroup(const JobNote& note);
+
+  /// Frees the memory of jobs whose records are gone.
+  void forget_others(std::span<const JobNote> notes);
+
+ private:
+  struct Job {
+    std::string cgroup = {};  ///< It is empty until the cgroup has been found.
+    TickMillis search_at;
+    Millis pause = seconds(1);
+  };
+
+  void save() const;
+
+  std::string cgroups_;
+  std::string state_file_;
+  Clock& clock_;
+  std::map<std::string, Job> jobs_;
+};
+
+// The running pods to which the kubelet has assigned devices, whether or not they use them.
+
+/// Not thread-safe.
+class PodAssignments {
+ public:
+  /// `kubelet` is the kubelet's root directory. The other arguments are as for JobEnds.
+  PodAssignments(const std::string& kubelet, std::string cgroups, Clock& clock);
+
+  /// Each pod has a name such as "pod:UID" and its device IDs, and the caller may complete its
+  /// label. There are none if the kubelet's checkpoint cannot be read. The pointers are valid until
+  /// the next call.
+  [[nodiscard]] std::vector<JobNote*> running();
+
+ private:
+  void refresh();
+
+  std::string checkpoint_;
+  std::filesystem::file_time_type changed_;
+  std::vector<JobNote> pods_;
+  JobEnds ends_;
+};
 
 struct HolderSources {
   installation::Directory installation;

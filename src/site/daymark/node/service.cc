@@ -28,7 +28,7 @@
 #include "daymark/node/opening_report.h"
 #include "daymark/node/refusals.h"
 #include "daymark/node/service_setup.h"
-#include "daymark/node/usage_upload.h"
+#include "daymark/node/summary_sender.h"
 #include "daymark/order/fence_timing.h"
 
 namespace daymark::node {

@@ -5,15 +5,83 @@
 
 #include <fmt/format.h>
 
+#include "daymark/authority/client/sync_client.h"
 #include "daymark/authority/protocol/errors.h"
+#include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/base/timer.h"
+#include "daymark/cbor/errors.h"
 #include "daymark/ledger/errors.h"
+#include "daymark/order/errors.h"
+#include "daymark/usage/activity_file.h"
+#include "daymark/usage/billing/period.h"
+#include "daymark/usage/billing/summary_builder.h"
 #include "daymark/usage/billing/upload.h"
+#include "daymark/usage/record_file.h"
 
 namespace daymark::node {
+
+std::string SummaryFiles::path_of(billing::Day day) const {
+  constexpr std::size_t date_length = 10;
+  return path_of(to_rfc3339(billing::range_of_day(day).start).substr(0, date_length));
+}
+
+std::set<billing::Day> SummaryFiles::days() const {
+  std::set<billing::Day> out;
+  std::error_code failed;
+  for (std::filesystem::directory_iterator at(sources_.directory, failed), end;
+       !failed && at != end; at.increment(failed)) {
+    if (const auto dates = billing::dates_named(at->path().filename().string()))
+      out.insert(dates->first);
+  }
+  return out;
+}
+
+Outcome<billing::Summary> SummaryFiles::read(billing::Day day) const {
+  DAYMARK_TRY(const std::vector<Byte> bytes, read_file(path_of(day), billing::upload_size_max));
+  return about(billing::parse_summary(bytes), path_of(day));
+}
+
+Outcome<SummaryFiles::Extension> SummaryFiles::extend(const std::set<billing::Day>& days,
+                                                      const SummaryGoal& goal) const {
+  constexpr std::size_t records_at_once = 10'000;
+  std::optional<billing::Summary> latest;
+  for (auto day = days.rbegin(); !latest && day != days.rend(); ++day)
+    if (Outcome<billing::Summary> intact = read(*day)) latest = *std::move(intact);
+  Extension out;
+  if (latest) out.until = latest->head.until;
+  const usage::TimeRange wanted{out.until - billing::summary_overlap,
+                                billing::range_of_day(billing::day_max).start};
+  DAYMARK_TRY(const auto records,
+              usage::read_records_within(sources_.records, wanted, records_at_once));
+  out.has_more = records.size() == records_at_once;
+  std::set<JobId> jobs;
+  usage::TimeRange recorded;
+  if (!records.empty()) recorded = {records.front().start, records.back().end};
+  for (const ledger::UsageRecord& record : records)
+    if (record.job != JobId{}) jobs.insert(record.job);
+  DAYMARK_TRY(const auto activity,
+              usage::read_activity(usage::activity_file_of(sources_.records), recorded));
+  DAYMARK_TRY(const usage::JobLabels labels, usage::read_labels_of(sources_.labels, jobs));
+  const billing::SummaryInput input{goal.chip,
+                                    records,
+                                    activity,
+                                    &labels,
+                                    goal.whole_hours && !out.has_more,
+                                    out.has_more ? std::nullopt : goal.closed_until};
+  for (const billing::Summary& summary : extend_summaries(std::move(latest), input)) {
+    out.written = make_folder(sources_.directory);
+    if (out.written)
+      out.written = write_file(path_of(summary.head.day), print_summary(summary), FileMode::secret);
+    if (!out.written) break;
+    out.days.push_back(summary.head.day);
+    out.until = summary.head.until;
+  }
+  out.has_more = out.has_more && out.written && !out.days.empty();
+  return out;
+}
 
 namespace {
 
@@ -136,6 +204,95 @@ Outcome<void> SummarySender::step(const SenderRound& round) {
   }
   note(save_progress());
   return out;
+}
+
+CollectionSetting::CollectionSetting(std::string file)
+    : file_(std::move(file)),
+      message_(read_file(file_, billing::collection_size_max).value_or(std::vector<Byte>{})),
+      accepted_(billing::parse_collection(message_).value_or(billing::Collection{})) {}
+
+Outcome<void> CollectionSetting::fetch(const authority::AuthorityClient& server, ByteView charter) {
+  DAYMARK_TRY(const std::string body, server.get("/usage/collection"));
+  const ByteView message = bytes_of(body);
+  DAYMARK_TRY(const order::Charter held, about(order::parse_charter(charter), "charter"));
+  if (const Result<void> verified = billing::verify_collection(message, held); !verified) {
+    return refuse(
+        verified.error().code, "usage collection",
+        "the fleet's current owner has not signed it. Run `daymark usage collect` with that key");
+  }
+  DAYMARK_TRY(const billing::Collection next, billing::parse_collection(message));
+  if (next.issued <= accepted_.issued) return {};
+  DAYMARK_CHECK(write_file(file_, message));
+  message_.assign(message.begin(), message.end());
+  accepted_ = next;
+  return {};
+}
+
+Outcome<void> CollectionSetting::offer(const authority::AuthorityClient& server) const {
+  DAYMARK_CHECK(server.post("/usage/collection", message_, "application/cbor"));
+  return {};
+}
+
+Outcome<void> CollectionSetting::follow(UnixMillis announced,
+                                        const authority::AuthorityClient& server,
+                                        governor::Client* governor) {
+  const bool is_newer = announced > accepted_.issued;
+  if (announced == accepted_.issued || (is_newer && governor == nullptr)) return {};
+  std::pair<UnixMillis, std::vector<Byte>> attempt{announced, {}};
+  if (is_newer) {
+    DAYMARK_TRY(attempt.second, governor->charter());
+  }
+  if (refused_ == attempt) return refusal_;
+  refusal_ = is_newer ? fetch(server, attempt.second) : offer(server);
+  const Errc code = refusal_ ? Errc{} : refusal_.error().error.code;
+  const bool is_final =
+      code == errc::cose_signature || code == errc::order_charter ||
+      (!is_newer && (code == errc::authority_refused || code == errc::authority_not_found));
+  refused_.reset();
+  if (is_final) refused_ = std::move(attempt);
+  return refusal_;
+}
+
+UsageUpload::UsageUpload(const installation::Directory& directory,
+                         std::span<const std::unique_ptr<NodeChip>> chips, const NodePeers& peers)
+    : peers_(peers), setting_(directory.usage_collection()) {
+  for (const std::unique_ptr<NodeChip>& chip : chips) {
+    const std::string& name = chip->name();
+    gpus_.push_back({*chip,
+                     {{directory.summaries(name), directory.records(name), directory.labels()},
+                      chip->governor(),
+                      std::bind_front(&authority::sync::Client::post_summary, peers.sync),
+                      *peers.random},
+                     agent::Teller(name)});
+  }
+}
+
+bool UsageUpload::step(bool is_urgent) {
+  using governor::Standing;
+  const auto in_service = std::ranges::find_if(gpus_, [](const Gpu& gpu) {
+    const Standing standing = gpu.chip.state().status.status.standing;
+    return standing != Standing::unprovisioned && standing != Standing::released;
+  });
+  if (const std::optional<UnixMillis> announced = peers_.sync->collection();
+      announced && peers_.sync->state()) {
+    problems_.tell(
+        setting_.follow(*announced, peers_.sync->direct(),
+                        in_service == gpus_.end() ? nullptr : &in_service->chip.governor()));
+  }
+  const std::optional<crypto::ExchangePublicKey>& reader = setting_.reader();
+  if (!reader) return false;
+  if (!sealer_ || sealer_->reader() != *reader) sealer_.emplace(*reader, *peers_.random);
+  const UnixMillis now = peers_.clock->now();
+  bool has_more = false;
+  for (Gpu& gpu : gpus_) {
+    const governor::Status& status = gpu.chip.state().status.status;
+    if (status.standing == Standing::unprovisioned) continue;
+    gpu.problems.tell(gpu.sender.step(
+        {gpu.chip.state().chip, status.clock.fresh ? status.clock.latest : now,
+         gpu.chip.counted_until(), status.standing == Standing::released, is_urgent, &*sealer_}));
+    has_more = has_more || gpu.sender.has_more();
+  }
+  return has_more;
 }
 
 }  // namespace daymark::node

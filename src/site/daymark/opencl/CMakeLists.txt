@@ -1,5 +1,5 @@
 daymark_library(opencl
-  SOURCES chip_prover.cc prover.cc runtime.cc
+  SOURCES prover.cc runtime.cc
   TESTS prover_test.cc
   DEPENDS daymark::inventory_compute
   PRIVATE_DEPENDS fmt::fmt ${CMAKE_DL_LIBS})

@@ -1,5 +1,3 @@
-#include "daymark/opencl/runtime.h"
-
 #include <bit>
 
 #include <dlfcn.h>
@@ -7,6 +5,7 @@
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/compute/errors.h"
+#include "daymark/opencl/prover.h"
 
 namespace daymark::opencl {
 

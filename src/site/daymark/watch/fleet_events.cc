@@ -1,5 +1,3 @@
-#include "daymark/watch/fleet_events.h"
-
 #include <algorithm>
 #include <iterator>
 
@@ -18,6 +16,7 @@
 #include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/named.h"
 #include "daymark/order/timing.h"
+#include "daymark/watch/event.h"
 
 namespace daymark::watch {
 

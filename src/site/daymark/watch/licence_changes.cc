@@ -1,5 +1,3 @@
-#include "daymark/watch/licence_changes.h"
-
 #include <algorithm>
 #include <map>
 
@@ -9,6 +7,7 @@
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/watch/event.h"
 
 namespace daymark::watch {
 

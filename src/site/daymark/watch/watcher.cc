@@ -13,8 +13,7 @@
 #include "daymark/base/time.h"
 #include "daymark/monitor/errors.h"
 #include "daymark/tlog/errors.h"
-#include "daymark/watch/fleet_events.h"
-#include "daymark/watch/licence_changes.h"
+#include "daymark/watch/event.h"
 
 namespace daymark::watch {
 

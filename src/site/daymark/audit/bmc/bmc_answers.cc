@@ -1,10 +1,9 @@
-#include "daymark/audit/bmc/bmc_answers.h"
-
 #include <atomic>
 #include <mutex>
 #include <system_error>
 #include <thread>
 
+#include "daymark/audit/bmc/bmc_report.h"
 #include "daymark/audit/bmc/bmc_survey.h"
 #include "daymark/audit/inspection/errors.h"
 #include "daymark/audit/inspection/survey_answer.h"

@@ -2,11 +2,17 @@
 
 #include <algorithm>
 
-#include "daymark/audit/bmc/phrases_internal.h"
 #include "daymark/base/json.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/text.h"
 
 namespace daymark::bmc {
+
+namespace phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/audit/bmc/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace phrase
 
 namespace {
 

@@ -7,14 +7,20 @@
 #include <fmt/ranges.h>
 
 #include "daymark/audit/inspection/errors.h"
-#include "daymark/audit/inspection/phrases_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/device/errors.h"
 #include "daymark/evidence/errors.h"
 
 namespace daymark::inspection {
+
+namespace phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/audit/inspection/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace phrase
 
 namespace {
 

@@ -1,8 +1,7 @@
-#include "daymark/gate/cluster/credential_quota.h"
-
 #include <fmt/format.h>
 
 #include "daymark/cluster/errors.h"
+#include "daymark/gate/cluster/quota_service.h"
 
 namespace daymark::cluster {
 

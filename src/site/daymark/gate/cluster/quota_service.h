@@ -15,23 +15,114 @@
 // allocation ends. An allocation shrinks to its firm size when another job needs the room.
 #pragma once
 
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <deque>
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
+#include "daymark/authority/access/rate_limiter.h"
+#include "daymark/base/failure.h"
+#include "daymark/base/ids.h"
 #include "daymark/base/random.h"
 #include "daymark/base/time.h"
+#include "daymark/base/units.h"
 #include "daymark/cluster/allocation_table.h"
 #include "daymark/cluster/log_entry.h"
 #include "daymark/cluster/record.h"
-#include "daymark/gate/cluster/credential_quota.h"
+#include "daymark/crypto/ports.h"
 #include "daymark/gate/cluster/job_ranks.h"
-#include "daymark/gate/cluster/shares.h"
 #include "daymark/tlog/log_store.h"
 
 namespace daymark::cluster {
+
+// Tracks who has joined an allocation, and how much of it counts against other jobs (PROTOCOL
+// §12.1).
+
+/// The sender of a request. The default value is a client on the service's own machine.
+struct QuotaCaller {
+  std::string credential = {};  // NOLINT(readability-redundant-member-init)
+  /// True for the service's machine and for operators. They act for the whole site, as a scheduler
+  /// does.
+  bool is_trusted = true;
+  std::uint32_t chips_max = 0;  ///< The most GPUs that it may back in total, or 0 for no limit.
+};
+
+/// The part of an allocation that belongs to one credential, or to one host that reports ranks.
+struct AllocationShare {
+  std::string credential;
+  std::uint32_t asked = 0;    ///< The requested job size, or 0 for a host that reports ranks.
+  std::uint32_t claimed = 0;  ///< Counts until `claim_ends`, even if no GPUs back it.
+  TickMillis claim_ends;
+  TickMillis ends;
+  bool names_chips = false;           ///< True once it has reported which GPUs work for the job.
+  std::set<crypto::PublicKey> chips;  ///< The licensed GPUs that back it.
+  std::uint32_t signatures = 0;       ///< How many it has added to the allocation.
+};
+
+/// Keyed by credential, or by credential and host for rank counts.
+using AllocationShares = std::map<std::string, AllocationShare>;
+
+/// The credential of shares that an earlier release opened. Anyone may renew or close them.
+inline constexpr const char* any_credential = "*";
+
+/// The number of GPUs that back the shares, or the largest unexpired claim if that is greater.
+[[nodiscard]] inline std::uint32_t firm_size(const AllocationShares& shares, TickMillis now) {
+  std::set<crypto::PublicKey> chips;
+  std::uint32_t claimed = 0;
+  std::uint32_t counted = 0;
+  for (const auto& [name, share] : shares) {
+    chips.insert(share.chips.begin(), share.chips.end());
+    if (now >= share.claim_ends) continue;
+    if (share.asked == 0) counted += share.claimed;
+    claimed = std::max(claimed, share.claimed);
+  }
+  return std::max({claimed, counted, static_cast<std::uint32_t>(chips.size())});
+}
+
+// Limits how much one host's credential can store in the cluster quota service (PROTOCOL §12.7).
+
+struct CredentialLimits {
+  authority::RateLimit changes{1, 10'000};  ///< For requests that add a log entry.
+  std::size_t shares = 1'024;               ///< Across all open allocations.
+  std::size_t closed_pods = 20'000;         ///< Closed allocations whose files are kept.
+};
+
+/// Applies to credentials that belong to a single host. A credential that is valid for any GPU has
+/// no quota, because one of the hosts that share it could exhaust it for the rest. Not thread-safe.
+class CredentialQuota {
+ public:
+  /// Any user of a host can report ranks, so rank counts and scheduler requests have separate
+  /// budgets.
+  enum class Change : std::uint8_t { open, count };
+
+  /// `clock` must outlive the quota.
+  CredentialQuota(const CredentialLimits& limits, Clock& clock)
+      : limits_(limits),
+        changes_(std::make_unique<authority::RateLimiter>(limits.changes, clock)) {}
+
+  [[nodiscard]] static bool applies_to(const QuotaCaller& caller) { return caller.chips_max != 0; }
+
+  /// Errors: errc::pod_quota.
+  [[nodiscard]] Outcome<void> charge(const QuotaCaller& caller, Change change);
+
+  /// Checks that a caller with `held` shares may have another. Errors: errc::pod_quota.
+  [[nodiscard]] Outcome<void> check_room(const QuotaCaller& caller, std::size_t held) const;
+
+  /// Records a closed allocation that only this credential had joined. If the credential now has
+  /// too many, returns the oldest, whose file the caller should delete.
+  [[nodiscard]] std::optional<JobId> retire(const std::string& credential, const JobId& job);
+
+ private:
+  CredentialLimits limits_;
+  std::unique_ptr<authority::RateLimiter> changes_;
+  std::map<std::string, std::deque<JobId>> closed_;
+};
 
 /// A request to open or join a job's allocation.
 struct AllocationRequest {

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "daymark/base/time.h"
-#include "daymark/gate/unseal/request_keys.h"
+#include "daymark/gate/unseal/request.h"
 #include "daymark/governor/client.h"
 #include "daymark/sealing/encrypt.h"
 #include "daymark/sealing/opening.h"

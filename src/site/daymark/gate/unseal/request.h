@@ -3,13 +3,40 @@
 
 #include <functional>
 #include <optional>
+#include <string>
+#include <utility>
 #include <vector>
 
-#include "daymark/gate/unseal/request_keys.h"
+#include "daymark/base/failure.h"
+#include "daymark/base/random.h"
+#include "daymark/crypto/ports.h"
 #include "daymark/governor/client.h"
 #include "daymark/sealing/release_log.h"
 
 namespace daymark::unseal {
+
+// Stores the one-time key of each request between writing the request and opening the grant.
+
+/// A directory of mode 0700 with one file of mode 0600 per key.
+class RequestKeys {
+ public:
+  explicit RequestKeys(std::string directory) : directory_(std::move(directory)) {}
+
+  /// Stores a new secret key and returns its public key. Errors: errc::file_not_written.
+  [[nodiscard]] Outcome<crypto::ExchangePublicKey> create(Random& random) const;
+
+  /// Errors: errc::grant_key if the key is not stored here, errc::secret_exposed,
+  /// errc::key_invalid.
+  [[nodiscard]] Outcome<crypto::ExchangeSecretKey> read(const crypto::ExchangePublicKey& key) const;
+
+  /// Overwrites and removes the secret key, if it exists.
+  void erase(const crypto::ExchangePublicKey& key) const;
+
+ private:
+  [[nodiscard]] std::string file_of(const crypto::ExchangePublicKey& key) const;
+
+  std::string directory_;
+};
 
 /// Returns a bundle of the chip's history that ends with `attestation`.
 using FetchHistory = std::function<Outcome<std::vector<Byte>>(
