@@ -11,7 +11,6 @@
 
 #include "daymark/base/file.h"
 #include "daymark/catalog/cards.h"
-#include "daymark/device/device_files_internal.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/library_chips_internal.h"
 

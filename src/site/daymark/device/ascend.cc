@@ -13,7 +13,6 @@
 #include "daymark/base/encode.h"
 #include "daymark/catalog/cards.h"
 #include "daymark/device/c_text_internal.h"
-#include "daymark/device/device_files_internal.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/library_chips_internal.h"
 

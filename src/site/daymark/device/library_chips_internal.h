@@ -5,8 +5,11 @@
 #include <initializer_list>
 #include <memory>
 #include <optional>
+#include <string>
 #include <string_view>
+#include <vector>
 
+#include "daymark/base/failure.h"
 #include "daymark/base/time.h"
 #include "daymark/device/driver.h"
 #include "daymark/device/runtime_library.h"
@@ -164,5 +167,17 @@ struct CardLibrary {
 [[nodiscard]] std::unique_ptr<Driver> make_driver(const CardLibrary& library,
                                                   RuntimeLibrary functions,
                                                   std::vector<LibraryCard> cards, Clock& clock);
+
+// Checks the permissions of device files. amdsmi and DCMI do not report missing permissions: DCMI
+// gives a general error, and amdsmi carries on with other identifiers.
+
+/// The sorted names in `directory` that consist of `prefix` and a number.
+[[nodiscard]] std::vector<std::string> numbered_names(const std::string& directory,
+                                                      std::string_view prefix);
+
+/// Succeeds if this process may open at least one of `paths`, or if none of them exists. The files
+/// are not opened. Errors: errc::device_denied, whose subject is the first file and whose detail is
+/// the command that joins the file's group, if that would help.
+[[nodiscard]] Outcome<void> check_device_files(const std::vector<std::string>& paths);
 
 }  // namespace daymark::device::internal

@@ -13,7 +13,6 @@
 #include "daymark/node/job_claims.h"
 #include "daymark/node/job_names.h"
 #include "daymark/node/pod_devices.h"
-#include "daymark/node/pod_names.h"
 #include "daymark/os/cgroup.h"
 
 namespace daymark::node {

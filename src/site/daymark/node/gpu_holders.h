@@ -1,9 +1,9 @@
 // Finds the jobs that hold each GPU of this machine, and their shares of it.
 //
-// A job holds a GPU while the scheduler has assigned it (job_notes.h, job_ends.h,
-// pod_assignments.h) or `gate run` has claimed it (job_claims.h), even while the GPU is idle,
-// because that is how schedulers account. If there is no such job, the jobs come from the cgroups
-// of the processes that have the GPU open (job_names.h). All of this is self-reported by the host.
+// A job holds a GPU while the scheduler has assigned it (job_notes.h, JobEnds, PodAssignments) or
+// `gate run` has claimed it (job_claims.h), even while the GPU is idle, because that is how
+// schedulers account. If there is no such job, the jobs come from the cgroups of the processes that
+// have the GPU open (job_names.h). All of this is self-reported by the host.
 #pragma once
 
 #include <deque>

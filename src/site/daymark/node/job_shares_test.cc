@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "daymark/node/pod_names.h"
+#include "daymark/node/pod_devices.h"
 
 namespace daymark::node {
 namespace {

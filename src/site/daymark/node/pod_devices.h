@@ -8,6 +8,7 @@
 #include <string_view>
 
 #include "daymark/base/failure.h"
+#include "daymark/usage/job_labels.h"
 
 namespace daymark::node {
 
@@ -30,5 +31,18 @@ using PodDevices = std::set<PodDevice>;
 /// init containers, but no DRA claims. The keys are pod UIDs. Errors: those of JsonNode.
 [[nodiscard]] Outcome<std::map<std::string, PodDevices>> read_device_checkpoint(
     std::string_view json);
+
+// The names of the Kubernetes pods on this node, without access to the API server.
+
+/// NAMESPACE/NAME of the pods by UID. Kubernetes creates NAMESPACE_NAME_UID in `logs` for each pod.
+[[nodiscard]] std::map<std::string, std::string> pod_names(const std::string& logs);
+
+/// The name of a pod without the suffixes that Kubernetes appends for a Deployment, DaemonSet, Job,
+/// CronJob or StatefulSet.
+[[nodiscard]] std::string workload_of(std::string_view pod);
+
+/// Adds the namespace and the workload of the pod NAMESPACE/NAME, and bills it to that namespace.
+/// An empty `pod` changes nothing.
+[[nodiscard]] usage::JobLabel with_pod(usage::JobLabel label, std::string_view pod);
 
 }  // namespace daymark::node

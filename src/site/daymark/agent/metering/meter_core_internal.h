@@ -1,5 +1,5 @@
-// The state and the steps of a live meter (live_meter.h). meter_core.cc takes samples, and
-// meter_sources.cc opens drivers and finds the GPUs in them.
+// The state and the steps of a live meter (live_meter.h): it opens drivers, finds the GPUs in them
+// and takes samples.
 #pragma once
 
 #include <chrono>

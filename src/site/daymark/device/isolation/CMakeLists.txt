@@ -1,5 +1,5 @@
 daymark_library(device_isolation
-  SOURCES channel.cc child.cc driver_process.cc driver_release.cc isolated_driver.cc
+  SOURCES channel.cc driver_process.cc driver_release.cc isolated_driver.cc
   TESTS isolated_driver_test.cc wire_test.cc
   DEPENDS daymark::device daymark::net
   PRIVATE_DEPENDS daymark::os fmt::fmt)

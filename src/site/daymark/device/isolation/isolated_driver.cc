@@ -7,7 +7,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/mutex.h"
-#include "daymark/device/isolation/child_internal.h"
+#include "daymark/device/isolation/channel_internal.h"
 #include "daymark/device/isolation/driver_release.h"
 
 namespace daymark::device {

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 
-#include "daymark/device/isolation/child_internal.h"
+#include "daymark/device/isolation/channel_internal.h"
 
 namespace daymark::device::wire {
 namespace {

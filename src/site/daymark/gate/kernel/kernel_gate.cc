@@ -10,7 +10,6 @@
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
 #include "daymark/gate/kernel/gate_objects_internal.h"
-#include "daymark/gate/kernel/permit_maps_internal.h"
 #include "daymark/os/bpf/kernel.h"
 #include "daymark/os/bpf/ring.h"
 #include "daymark/os/cgroup.h"

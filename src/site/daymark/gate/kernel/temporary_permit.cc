@@ -6,7 +6,7 @@
 #include <string>
 
 #include "daymark/gate/kernel/errors.h"
-#include "daymark/gate/kernel/permit_maps_internal.h"
+#include "daymark/gate/kernel/gate_objects_internal.h"
 #include "daymark/os/cgroup.h"
 #include "daymark/os/proc_fs.h"
 

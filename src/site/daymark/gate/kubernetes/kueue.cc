@@ -33,15 +33,15 @@ bool has_condition(const json& status, std::string_view type) {
   });
 }
 
-/// Returns the state of the admission check with this name, or null.
-json check_state(const json& status, std::string_view name) {
-  for (const json& check : json_field(status, "admissionChecks"))
-    if (json_field(check, "name") == name) return check;
-  return nullptr;
+/// Returns a text field of the admission check named `check`, or an empty string.
+std::string check_field(const json& status, std::string_view check, std::string_view field) {
+  for (const json& entry : json_field(status, "admissionChecks"))
+    if (json_field(entry, "name") == check) return text_field(entry, field);
+  return {};
 }
 
 bool waits_for(const json& status, std::string_view check) {
-  const bool undecided = text_field(check_state(status, check), "state") == "Pending";
+  const bool undecided = check_field(status, check, "state") == "Pending";
   const bool over = has_condition(status, "Admitted") || has_condition(status, "Finished") ||
                     has_condition(status, "Evicted");
   return undecided && has_condition(status, "QuotaReserved") && !over;
@@ -131,7 +131,7 @@ Outcome<std::optional<WaitingWorkload>> read_workload(const json& workload, std:
   const std::optional<Failure>& unread = lookup.problem();
   if (unread && entry_of(unread->error.code).name.starts_with("net_")) out.unread = unread;
   out.uid = text_field(metadata, "uid");
-  out.message = text_field(check_state(status, check), "message");
+  out.message = check_field(status, check, "message");
   return out;
 }
 

@@ -4,7 +4,7 @@ endif()
 daymark_library(gate_permits
   SOURCES
     attempt_counter.cc dry_run.cc emergency_opening.cc enforcement_loop.cc gpu_allocator.cc gpu_files.cc gpu_request.cc grpc_call.cc
-    job_cgroups.cc job_control.cc job_inspection.cc job_programs.cc kubelet.cc permit_log.cc permit_manager.cc pod_gpus.cc pod_resources.cc
+    job_cgroups.cc job_control.cc job_inspection.cc job_programs.cc kubelet.cc permit_log.cc permit_manager.cc pod_resources.cc
     settings.cc slices.cc start_barrier.cc starting_container.cc state_directory.cc
   TESTS
     attempt_counter_test.cc gpu_allocator_test.cc gpu_files_test.cc job_cgroups_test.cc job_control_test.cc job_programs_test.cc

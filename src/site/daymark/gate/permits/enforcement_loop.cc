@@ -14,7 +14,7 @@
 #include "daymark/gate/permits/start_barrier.h"
 #include "daymark/node/job_names.h"
 #include "daymark/node/opening_report.h"
-#include "daymark/node/pod_names.h"
+#include "daymark/node/pod_devices.h"
 
 namespace daymark::permits {
 

@@ -7,9 +7,9 @@
 #include <fnmatch.h>
 #include <sys/stat.h>
 
-#include "daymark/gate/permits/pod_gpus.h"
+#include "daymark/gate/permits/pod_resources.h"
 #include "daymark/gate/permits/starting_container.h"
-#include "daymark/node/pod_names.h"
+#include "daymark/node/pod_devices.h"
 #include "daymark/os/cgroup.h"
 #include "daymark/os/proc_fs.h"
 

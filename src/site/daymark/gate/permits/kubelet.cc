@@ -7,7 +7,7 @@
 #include "daymark/base/file.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/gate/permits/grpc_call.h"
-#include "daymark/node/pod_names.h"
+#include "daymark/node/pod_devices.h"
 
 namespace daymark::permits {
 

@@ -5,7 +5,7 @@
 
 #include "daymark/gate/permits/grpc_call.h"
 #include "daymark/gate/permits/kubelet_testing.h"
-#include "daymark/gate/permits/pod_gpus.h"
+#include "daymark/gate/permits/pod_resources.h"
 #include "daymark/gate/permits/start_barrier.h"
 #include "daymark/tlog/log_testing.h"
 

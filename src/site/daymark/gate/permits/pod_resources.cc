@@ -1,6 +1,10 @@
 #include "daymark/gate/permits/pod_resources.h"
 
+#include <array>
+#include <regex>
 #include <vector>
+
+#include "daymark/gate/kubernetes/resource_names.h"
 
 #ifndef DAYMARK_REDUCED
 #include <protozero/pbf_reader.hpp>
@@ -86,6 +90,39 @@ Result<std::map<std::string, PodDevices>> parse_device_checkpoint(std::string_vi
   auto out = node::read_device_checkpoint(json);
   if (!out) return fail(errc::permits_kubelet);
   return *std::move(out);
+}
+
+namespace {
+
+struct IdForm {
+  std::regex pattern;  ///< Matches "RESOURCE ID", and captures the file's number.
+  const char* file;
+};
+
+}  // namespace
+
+bool is_gpu_resource(const PodDevice& device) {
+  static const kubernetes::AcceleratorNames names;
+  if (!device.is_claim) return names.parts_of(device.resource) > 0;
+  return device.resource.starts_with("gpu.") || device.resource.starts_with("npu.") ||
+         device.resource.contains("ascend");
+}
+
+std::string suggested_file(const PodDevice& device) {
+  static const std::array<IdForm, 4> forms{{
+      // GKE's device plugin, also for MIG instances and shared GPUs.
+      {std::regex(R"(\S+ nvidia(\d+)(/.*)?)"), "/dev/nvidia"},
+      {std::regex(R"(gpu\.nvidia\.com gpu-(\d+)(-mig-.*)?)"), "/dev/nvidia"},
+      {std::regex(R"(gpu\.amd\.com gpu-\d+-(\d+))"), "/dev/dri/renderD"},
+      {std::regex(R"(\S+ (?:Ascend\w+|npu)-(\d+))"), "/dev/davinci"},
+  }};
+  constexpr std::size_t size_max = 512;
+  const std::string text = (device.resource + " " + device.id).substr(0, size_max);
+  for (const IdForm& form : forms) {
+    std::smatch found;
+    if (std::regex_match(text, found, form.pattern)) return form.file + found.str(1);
+  }
+  return {};
 }
 
 }  // namespace daymark::permits

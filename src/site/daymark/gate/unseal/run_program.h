@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "daymark/gate/program.h"
-#include "daymark/gate/unseal/decrypt.h"
+#include "daymark/gate/unseal/request.h"
 
 namespace daymark::unseal {
 

@@ -14,7 +14,6 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/manual_clock.h"
 #include "daymark/base/temporary_directory.h"
-#include "daymark/gate/unseal/decrypt.h"
 #include "daymark/gate/unseal/key_client.h"
 #include "daymark/gate/unseal/key_server.h"
 #include "daymark/gate/unseal/request.h"

@@ -1,12 +1,21 @@
 // The health checks behind `daymark doctor`, `daymark status` and the metric check_problems.
 #pragma once
 
+#include <span>
 #include <vector>
 
 #include "daymark/node/health/facts.h"
 #include "daymark/node/health/problem.h"
 
 namespace daymark::health {
+
+// The health checks of a host's GPUs, drivers and device files.
+
+[[nodiscard]] std::vector<Problem> diagnose_hardware(const Facts& facts);
+
+/// What to do about a driver's failure. If one of `files` explains it, this names that file's
+/// group.
+[[nodiscard]] Translated driver_fix(const Failure& failure, std::span<const DeviceFile> files);
 
 inline constexpr std::uint64_t free_bytes_min = std::uint64_t{100} << 20U;
 inline constexpr Millis clock_offset_max = minutes(1);

@@ -10,24 +10,297 @@
 #include "daymark/agent/last_state.h"
 #include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
+#include "daymark/crypto/key_file.h"
 #include "daymark/net/errors.h"
 #include "daymark/node/gpu_status.h"
-#include "daymark/node/health/facts_internal.h"
 #include "daymark/node/health/phrases_internal.h"
+#include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/gpus/missed_gpus.h"
 #include "daymark/node/installation/host_options.h"
 #include "daymark/node/installation/logs.h"
 #include "daymark/node/installation/production/local_roles.h"
+#include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/trust.h"
 #include "daymark/node/opening_report.h"
+#include "daymark/order/charter.h"
 
 namespace daymark::health {
 
+namespace {}  // namespace
+
+// Queries the authority, the witnesses, the mirrors and the beacons.
+
 namespace {
+
+Outcome<std::string> fetch(const std::string& url, const net::HttpAccess& access,
+                           const Probes& probes) {
+  DAYMARK_TRY(net::HttpResponse response, probes.get(url, access));
+  return net::body_of(std::move(response), url);
+}
+
+/// The authority read its clock between our two readings, so a slow response is not an offset.
+Outcome<Millis> clock_offset(const std::string& url, const net::HttpAccess& access,
+                             const Probes& probes, UnixMillis& certificate_end) {
+  const UnixMillis before = probes.clock->now();
+  DAYMARK_TRY(net::HttpResponse response, probes.get(url, access));
+  certificate_end = response.certificate_end;
+  DAYMARK_TRY(const std::string body, net::body_of(std::move(response), url));
+  const UnixMillis after = probes.clock->now();
+  DAYMARK_TRY(const nlohmann::json health, about(parse_json(body), url));
+  const auto theirs = from_rfc3339(required_text_field(health, "time").value_or(""));
+  if (!theirs || (before <= *theirs && *theirs <= after)) return Millis{};
+  return (*theirs < before ? before : after) - *theirs;
+}
+
+/// Authorities of earlier releases respond with status 404, and report no problems.
+Outcome<void> read_report(const Outcome<net::HttpResponse>& response, AuthorityFacts& out) {
+  if (!response) return std::unexpected(response.error());
+  out.rejects_credential = response->status == 401;
+  if (out.rejects_credential || response->status == 403 || response->status == 404) return {};
+  DAYMARK_TRY(const std::string body, net::body_of(*response, out.url));
+  DAYMARK_TRY(out.report, authority::parse_problems(body));
+  return {};
+}
+
+Outcome<void> add_logged_denial(const AuthorityAddress& server, agent::AgentState& gpu,
+                                const Probes& probes) {
+  const std::string id = to_hex(gpu.chip.view());
+  DAYMARK_TRY(const std::string body,
+              fetch(server.url + "/names?find=" + id, server.access, probes));
+  DAYMARK_TRY(const nlohmann::json found, about(parse_json(body), server.url));
+  DAYMARK_TRY(const nlohmann::json* items, about(required_field(found, "items"), server.url));
+  for (const nlohmann::json& item : *items) {
+    const auto terms = required_field(item, "denial_terms");
+    if (!terms || required_text_field(item, "chip").value_or("") != id) continue;
+    const auto text = [&](const char* name) {
+      return required_text_field(**terms, name).value_or("");
+    };
+    if (text("reason").empty()) continue;
+    gpu.denial = utf8_prefix(text("reason"), order::reason_size_max);
+    gpu.appeal_until = from_rfc3339(text("appeal_until")).value_or(UnixMillis{});
+    gpu.finding = from_hex_fixed<32>(text("finding")).value_or(Digest{});
+  }
+  return {};
+}
+
+struct Peer {
+  PeerFault fault;
+  bool is_beacon = false;
+};
+
+void add_cosigners(Check check, std::string_view policy_text, std::vector<Peer>& out) {
+  const auto policy = tlog::Policy::parse(policy_text);
+  for (std::size_t i = 0; policy && i < policy->member_count(); ++i) {
+    const std::string url(policy->witness_url(i));
+    if (!url.empty()) out.push_back({{check, std::string(policy->witness_key(i).name), url}});
+  }
+}
+
+void add_beacons(const order::Charter& charter, ByteView announced, std::vector<Peer>& out) {
+  const std::vector<authority::SignedHelper> helpers = authority::open_helpers(announced);
+  for (const order::BeaconEntry& beacon : charter.beacon_list()) {
+    const auto found = std::ranges::find_if(
+        helpers, [&](const authority::SignedHelper& one) { return one.helper.key == beacon.key; });
+    const std::string address = found == helpers.end() ? "" : found->helper.address;
+    out.push_back({{Check::beacons, std::string(beacon.name), address}, true});
+  }
+}
+
+bool is_own(const installation::Settings& settings, const std::string& address) {
+  namespace port = installation::port;
+  return std::ranges::any_of(
+      std::array{port::witness, port::mirror_a, port::mirror_b, port::beacon},
+      [&](unsigned offset) { return address.contains(settings.endpoint(offset)); });
+}
+
+/// Only the authority needs to reach witnesses and mirrors, and only GPUs need to reach beacons.
+std::vector<Peer> peers_of(const Facts& facts, const order::Charter* charter) {
+  std::vector<Peer> out;
+  const installation::Settings& settings = *facts.settings;
+  const std::vector<installation::NodeRole> services = settings.joined_services();
+  for (unsigned offset = 0; facts.is_running && offset < services.size(); ++offset) {
+    const bool is_beacon = services[offset] == installation::NodeRole::beacon;
+    const std::string name(installation::name_of(services[offset]));
+    const std::string address = is_beacon ? settings.endpoint(offset) : settings.url(offset);
+    out.push_back({{Check::service, name, address, true}, is_beacon});
+  }
+  if (!services.empty()) return out;
+  if (charter == nullptr) return out;
+  if (!settings.joined) {
+    add_cosigners(Check::witnesses, charter->log_policy, out);
+    add_cosigners(Check::mirrors, charter->mirror_policy, out);
+    const auto moved =
+        installation::moved_peers(installation::Directory(facts.directory), settings, *charter);
+    for (Peer& peer : out)
+      if (moved.contains(peer.fault.address)) peer.fault.address = moved.at(peer.fault.address);
+  }
+  if (!facts.authority.helpers.empty())
+    add_beacons(*charter, bytes_of(facts.authority.helpers), out);
+  constexpr unsigned beacon = installation::port::beacon;
+  for (Peer& peer : out) {
+    if (settings.joined) break;
+    if (peer.fault.address == settings.public_endpoint(beacon))
+      peer.fault.address = settings.endpoint(beacon);
+    peer.fault.is_local = is_own(settings, peer.fault.address);
+  }
+  // The first machine's own servers are not expected to respond while it is stopped.
+  std::erase_if(out, [&](const Peer& peer) { return peer.fault.is_local && !facts.is_running; });
+  return out;
+}
+
+bool responds(const Peer& peer, const Probes& probes) {
+  const std::string& address = peer.fault.address;
+  if (address.empty()) return false;
+  if (peer.is_beacon) return probes.ping_beacon(address).has_value();
+  // Third-party witnesses have no /healthz, so any status but a server error counts.
+  const auto response = probes.get(address + (address.ends_with('/') ? "" : "/") + "healthz", {});
+  return response && response->status < 500;
+}
+
+AuthorityFacts query_authority(const std::string& url, const net::HttpAccess& access,
+                               const Probes& probes, Depth depth) {
+  AuthorityFacts out;
+  out.url = url;
+  const net::HttpAccess anonymous{{}, access.trust};
+  UnixMillis certificate_end;
+  const Outcome<Millis> offset = clock_offset(url + "/healthz", anonymous, probes, certificate_end);
+  if (!offset) {
+    out.reached = std::unexpected(offset.error());
+    return out;
+  }
+  out.clock_ahead = *offset;
+  auto charter =
+      std::async(std::launch::async, [&] { return fetch(url + "/charter", anonymous, probes); });
+  auto helpers = std::async(std::launch::async, [&]() -> std::string {
+    return depth == Depth::full ? fetch(url + "/helpers", access, probes).value_or("") : "";
+  });
+  if (!access.bearer.empty()) out.reached = read_report(probes.get(url + "/problems", access), out);
+  authority::note_certificate(out.report, certificate_end);
+  const std::string encoded = charter.get().value_or("");
+  out.charter.assign(encoded.begin(), encoded.end());
+  out.helpers = helpers.get();
+  return out;
+}
+
+void add_logged_denials(const AuthorityAddress& authority, std::span<GpuFacts> gpus,
+                        const Probes& probes) {
+  // Leaving this function waits for the queries. Their errors are those that query_authority finds.
+  std::vector<std::future<Outcome<void>>> queries;
+  for (GpuFacts& gpu : gpus) {
+    if (!gpu.state || gpu.state->status.status.standing == governor::Standing::released) continue;
+    queries.push_back(std::async(std::launch::async,
+                                 [&] { return add_logged_denial(authority, *gpu.state, probes); }));
+  }
+}
+
+/// Queries, in parallel, the servers that this machine runs or depends on. `charter` is null if
+/// the charter in force is unknown.
+std::vector<PeerFault> query_peers(const Facts& facts, const order::Charter* charter,
+                                   const Probes& probes) {
+  const std::vector<Peer> peers = peers_of(facts, charter);
+  std::vector<std::future<bool>> responses;
+  responses.reserve(peers.size());
+  for (const Peer& peer : peers)
+    responses.push_back(std::async(std::launch::async, [&] { return responds(peer, probes); }));
+  std::vector<PeerFault> out;
+  for (std::size_t i = 0; i < peers.size(); ++i)
+    if (!responses[i].get()) out.push_back(peers[i].fault);
+  return out;
+}
+
+// Finds secret keys that are missing, damaged or readable by other users.
+
+namespace fs = std::filesystem;
+namespace key = installation::key;
+
+bool is_file(const std::string& path) {
+  std::error_code none;
+  return fs::exists(path, none);
+}
+
+/// The secret files without which one of this machine's services can't start.
+std::vector<std::string> required_files(const installation::Directory& directory,
+                                        const installation::Settings& settings,
+                                        const order::Charter* charter) {
+  if (settings.joined) {
+    std::vector<std::string> out;
+    for (const installation::NodeRole service : settings.joined_services())
+      out.push_back(directory.secret_key(installation::name_of(service)));
+    return out;
+  }
+  std::vector<std::string> out{directory.secret_key(key::log)};
+  if (!settings.tls_pin.empty()) out.push_back(directory.certificate_key());
+  if (charter == nullptr) return out;
+  std::ranges::copy(installation::missing_service_keys(directory, *charter),
+                    std::back_inserter(out));
+  return out;
+}
+
+/// Finds the parties' keys that this installation created and that the charter still lists. An
+/// installation that was created with `--parties` has another name, and never had them.
+void find_lost_party_keys(const installation::Directory& directory, const order::Charter& charter,
+                          std::vector<KeyFault>& out) {
+  if (charter.name != installation::trial_name && charter.name != installation::metering_name)
+    return;
+  for (const std::string_view name : {key::owner, key::maker, key::regulator, key::authority}) {
+    const std::string file = directory.secret_key(name);
+    const auto keys = crypto::read_public_keys(directory.public_key(name));
+    if (is_file(file) || !keys || !charter.party_of(crypto::key_id(keys->sign))) continue;
+    const bool signs_licences = name == key::authority && installation::is_enforcing(directory);
+    out.push_back(
+        {file, signs_licences ? KeyFault::Kind::signer_missing : KeyFault::Kind::missing});
+  }
+}
+
+void inspect_files(const std::string& folder, std::vector<KeyFault>& out) {
+  std::error_code failed;
+  for (fs::directory_iterator file(folder, failed); !failed && file != fs::directory_iterator();
+       file.increment(failed)) {
+    const fs::path& path = file->path();
+    if (path.extension() != ".key" && path.extension() != ".credential") continue;
+    std::error_code none;
+    const fs::perms others = fs::perms::group_all | fs::perms::others_all;
+    const bool is_pair = path.extension() == ".key" && path.filename() != "tls.key";
+    if ((file->status(none).permissions() & others) != fs::perms::none) {
+      out.push_back({path.string(), KeyFault::Kind::exposed});
+    } else if (is_pair && !crypto::read_key_pair(path.string())) {
+      out.push_back({path.string(), KeyFault::Kind::damaged});
+    }
+  }
+}
+
+std::vector<KeyFault> inspect_keys(const Facts& facts, const order::Charter* charter) {
+  const installation::Directory directory(facts.directory);
+  std::vector<KeyFault> out;
+  for (const std::string& folder : {directory.law(), directory.keys(), directory.client()})
+    inspect_files(folder, out);
+  std::ranges::sort(out, {}, &KeyFault::file);
+  if (!facts.settings) {
+    const auto party = installation::read_context(directory).value_or(std::nullopt);
+    if (party && party->key.starts_with('/') && !is_file(party->key))
+      out.push_back({party->key, KeyFault::Kind::missing});
+    return out;
+  }
+  for (const std::string& file : required_files(directory, *facts.settings, charter))
+    if (!is_file(file)) out.push_back({file, KeyFault::Kind::missing});
+  if (facts.is_first_machine() && charter != nullptr)
+    find_lost_party_keys(directory, *charter, out);
+  for (const installation::GovernedChip& chip : facts.settings->chips) {
+    const std::string folder = directory.chip(chip.name);
+    inspect_files(folder, out);
+    // A GPU that has never been started has no key yet.
+    const bool has_state = is_file(folder + "/chip.pub") || is_file(folder + "/counter");
+    if (has_state && !is_file(folder + "/chip.key"))
+      out.push_back({folder + "/chip.key", KeyFault::Kind::missing});
+  }
+  return out;
+}
 
 using installation::Directory;
 

@@ -6,7 +6,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/device/errors.h"
-#include "daymark/node/health/hardware_checks_internal.h"
+#include "daymark/node/health/diagnosis.h"
 
 namespace daymark::health {
 namespace {

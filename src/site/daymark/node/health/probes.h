@@ -15,11 +15,25 @@
 #include "daymark/device/vendors.h"
 #include "daymark/governor/client.h"
 #include "daymark/net/http/http_client.h"
-#include "daymark/node/health/device_files.h"
 #include "daymark/node/installation/context.h"
 #include "daymark/node/installation/settings.h"
 
 namespace daymark::health {
+
+// Lists the device files of the vendors' kernel drivers, without opening them.
+
+struct DeviceFile {
+  std::string vendor;  ///< As in device::Driver::name.
+  std::string path;    ///< Such as "/dev/nvidia0". Only well-known names are listed.
+  unsigned mode = 0;
+  std::string owner;  ///< A name, or the number if it has none.
+  std::string group;
+  bool is_accessible = false;  ///< This process may read and write it.
+};
+
+/// Looks in `root`/dev; `root` is empty for this machine. Render nodes count as AMD's only if
+/// /dev/kfd exists. The result is ordered by path.
+[[nodiscard]] std::vector<DeviceFile> list_device_files(const std::string& root);
 
 /// How long a probe waits for a peer. Peers are queried in parallel.
 inline constexpr Millis probe_timeout = seconds(3);

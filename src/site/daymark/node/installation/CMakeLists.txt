@@ -1,6 +1,6 @@
 daymark_library(node_installation
   SOURCES address.cc background.cc backups.cc certificate.cc login.cc production/metering_fleet.cc trust.cc context.cc credentials.cc enforcement.cc first_start.cc gpu_discovery.cc production/handover.cc production/party_access.cc production/production.cc production/secret_keys.cc invitations.cc join_token.cc joining.cc
-    gpus/gpu_list.cc gpus/gpu_survey.cc gpus/gpu_update.cc gpus/gpu_watcher.cc service_detection.cc host_options.cc lifecycle.cc production/local_roles.cc logs.cc gpus/missed_gpus.cc optional_services.cc parts.cc ports.cc settings.cc setup.cc start.cc uninstall.cc usage_collection.cc
+    gpus/gpu_list.cc gpus/gpu_survey.cc gpus/gpu_update.cc service_detection.cc host_options.cc lifecycle.cc production/local_roles.cc logs.cc gpus/missed_gpus.cc optional_services.cc parts.cc ports.cc settings.cc setup.cc start.cc uninstall.cc usage_collection.cc
     host_report.cc
   TESTS address_test.cc background_test.cc context_test.cc enforcement_test.cc first_start_test.cc gpu_discovery_test.cc production/handover_test.cc invitations_test.cc
     join_token_test.cc lifecycle_test.cc logs_test.cc owner_control_test.cc parts_test.cc production/production_test.cc settings_test.cc setup_test.cc

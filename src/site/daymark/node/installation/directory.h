@@ -100,7 +100,7 @@ class Directory {
   /// Maps the job IDs in usage records to job names.
   [[nodiscard]] std::string labels() const { return root_ + "/usage.labels"; }
 
-  /// The cgroups in which the scheduler's jobs were seen (node/job_ends.h).
+  /// The cgroups in which the scheduler's jobs were seen (node/gpu_holders.h).
   [[nodiscard]] std::string job_cgroups() const { return root_ + "/usage.cgroups"; }
 
   /// The owner's setting for the collection of usage, as this machine has accepted it.

@@ -25,7 +25,6 @@
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/gpus/gpu_update.h"
-#include "daymark/node/installation/gpus/gpu_watcher.h"
 #include "daymark/node/installation/gpus/missed_gpus.h"
 #include "daymark/node/installation/logs.h"
 #include "daymark/node/installation/optional_services.h"

@@ -17,7 +17,7 @@
 #include "daymark/catalog/device_models.h"
 #include "daymark/device/pci_bus.h"
 #include "daymark/device/vendors.h"
-#include "daymark/node/health/device_files.h"
+#include "daymark/node/health/probes.h"
 #include "daymark/node/health/problem.h"
 #include "daymark/node/health/report/comparison.h"
 #include "daymark/node/health/report/vendor_tool.h"

@@ -1,6 +1,8 @@
 #include "daymark/node/installation/gpus/gpu_update.h"
 
 #include <algorithm>
+#include <chrono>
+#include <thread>
 
 #include <fmt/format.h>
 
@@ -141,6 +143,31 @@ std::vector<std::string> absent_gpus(const Directory& directory, const Settings&
   const auto matches = device::match_gpus(enrolled_gpus(directory, settings.chips), survey.cards);
   for (std::size_t i = 0; i < matches.size(); ++i)
     if (!matches[i].card) out.push_back(settings.chips[i].name);
+  return out;
+}
+
+GpuWatcher::GpuWatcher(std::function<GpuSurvey()> survey, TickMillis now)
+    : survey_(std::move(survey)), due_(now + pause_) {}
+
+GpuWatcher::~GpuWatcher() {
+  if (running_.valid()) running_.wait_for(std::chrono::seconds(3));
+}
+
+std::optional<GpuSurvey> GpuWatcher::poll(TickMillis now) {
+  if (!running_.valid()) {
+    if (now < due_) return std::nullopt;
+    std::packaged_task<GpuSurvey()> task(survey_);
+    running_ = task.get_future();
+    std::thread(std::move(task)).detach();
+    return std::nullopt;
+  }
+  if (running_.wait_for(std::chrono::seconds(0)) != std::future_status::ready) return std::nullopt;
+  GpuSurvey out = running_.get();
+  // Each attempt on a hanging GPU can leave a process that is stuck in the kernel.
+  const bool hangs = std::ranges::any_of(
+      out.problems, [](const Failure& why) { return why.error.code == errc::device_hanging; });
+  pause_ = std::min(pause_ + pause_, minutes(hangs ? 10 : 1));
+  due_ = now + pause_;
   return out;
 }
 
