@@ -17,7 +17,8 @@ double in_seconds(Millis span) {
   return static_cast<double>(span.value) / 1000;
 }
 
-/// The seconds until the first announced amendment, or else order or stricter terms, takes effect.
+/// Returns the seconds until the first announced change takes effect. That is an amendment, or else
+/// an order or stricter terms.
 std::optional<double> next_announced(const AgentState& state, bool amendment) {
   const governor::Status& status = state.status.status;
   std::optional<double> out;

@@ -1,4 +1,4 @@
-// What agents know of their chips as figures for Prometheus.
+// Formats the state of agents as Prometheus metrics.
 #pragma once
 
 #include <span>
@@ -9,10 +9,10 @@
 
 namespace daymark::agent {
 
-/// Adds one family after another, with a sample for each chip, named by its id.
+/// Adds each metric family in turn, with one sample per GPU that is labelled with its chip ID.
 void add_agent_metrics(std::span<const AgentState* const> states, Exposition& out);
 
-/// Those of one chip, in the form that node_exporter's textfile collector reads.
+/// Returns the metrics of one GPU in the format of node_exporter's textfile collector.
 [[nodiscard]] std::string agent_metrics(const AgentState& state);
 
 }  // namespace daymark::agent

@@ -70,7 +70,7 @@ Outcome<void> Applicant::adopt_charter(const ChipId& chip, const std::vector<Byt
   return {};
 }
 
-/// The enrolment is in the chip's own stream once it is public.
+/// The enrolment order appears in the GPU's feed once it is in the log.
 Outcome<bool> Applicant::take_order(const ChipId& chip, const std::vector<Byte>& charter) {
   constexpr auto none_of_the_fleet =
       static_cast<std::uint64_t>(std::numeric_limits<std::int64_t>::max());

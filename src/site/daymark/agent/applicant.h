@@ -1,4 +1,4 @@
-// Asks for the enrolment of a chip whose parties are elsewhere, until they have signed.
+// Requests the enrolment of a GPU whose parties sign on other machines, and waits for them.
 #pragma once
 
 #include <functional>
@@ -19,7 +19,7 @@ struct EnrolmentPolicy {
   std::function<bool()> may_ask;  ///< If this is set, no request is sent until it returns true.
 };
 
-/// Not thread-safe. References outlive it.
+/// Not thread-safe. The referenced objects must outlive it.
 class Applicant {
  public:
   Applicant(governor::Client& chip, const authority::AuthorityClient& authority, ChipLabel label)
@@ -29,9 +29,10 @@ class Applicant {
             EnrolmentPolicy policy)
       : chip_(chip), authority_(authority), label_(std::move(label)), policy_(std::move(policy)) {}
 
-  /// One step towards the enrolment; true once the chip is enrolled. May be called every second: it
-  /// says the same as long as nothing changes. Errors: those of the authority and the governor;
-  /// errc::order_charter if the authority's charter does not follow from the trusted one.
+  /// Takes one step towards the enrolment, and returns true once the GPU is enrolled. It may be
+  /// called every second, and returns the same result until something changes. Errors: those of the
+  /// authority and the governor; errc::order_charter if the authority's charter does not follow
+  /// from the trusted one.
   [[nodiscard]] Outcome<bool> step();
 
  private:

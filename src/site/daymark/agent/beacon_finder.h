@@ -1,4 +1,4 @@
-// Finds where the beacons of a chip's charter are reached, by what they told the authority.
+// Finds the addresses that the beacons in a GPU's charter have announced to the authority.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace daymark::agent {
 
-/// The beacons whose keys the charter names, by their place in it; those that said nothing are left
-/// out.
+/// Returns a route for each beacon in the charter, with its index there. Beacons that have
+/// announced no address are left out.
 [[nodiscard]] std::vector<BeaconRoute> routes_to(const order::Charter& charter,
                                                  const std::vector<authority::Helper>& helpers);
 

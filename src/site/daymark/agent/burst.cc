@@ -13,13 +13,13 @@ namespace daymark::agent {
 
 namespace {
 
-/// What a burst has left to say after its time is over.
+/// Extra time for a burst to report its result after its own time limit.
 constexpr Millis burst_margin = seconds(5);
-/// A session takes milliseconds beside its beacon, and longer than that across an ocean.
+/// A session takes milliseconds with a nearby beacon, and longer across an ocean.
 constexpr Millis first_pause{4};
 constexpr Millis longest_pause{64};
 
-/// Outcomes of a burst, asked for until it has ended.
+/// Polls for the result of a burst until it has ended.
 Outcome<std::vector<Byte>> await_burst(const governor::Transport& host, std::uint32_t number,
                                        const RangingPatience& patience,
                                        const std::stop_token& stop) {

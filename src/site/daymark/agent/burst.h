@@ -1,11 +1,10 @@
-// A session with a beacon that the governor's process runs on a socket of its own: between
-// challenge and answer lies no other process.
+// A burst is a session with a beacon that the governor's process runs on its own socket, so that no
+// other process lies between a challenge and its answer.
 //
-// The process speaks to the address that was asked for and to no other, in the datagrams of
-// ranging/packet.h alone, and hears that address alone. It looks without sleeping where that was
-// asked for, for busy_longest at most; a burst ends after burst_longest whatever happens. Meanwhile
-// it answers everybody else: the burst has a thread of its own and holds the core for the time of
-// one tag (a microsecond), an opening or a welcome (a millisecond).
+// The process sends only the datagrams of ranging/packet.h, and only to the requested address. It
+// ignores other senders. If asked to, it busy-polls for at most busy_longest, and every burst ends
+// after burst_longest. Other clients are served meanwhile, because the burst has its own thread. It
+// locks the core only for one tag (a microsecond), an opening or a welcome (a millisecond).
 #pragma once
 
 #include <optional>
@@ -19,23 +18,23 @@
 
 namespace daymark::agent {
 
-/// Runs one burst at a time. `answer` belongs to one thread.
+/// Runs one burst at a time. Only one thread may call `answer`.
 class BurstDesk {
  public:
-  /// `core` outlives the desk. Its open, accept and answer are called from the burst's thread;
-  /// deliver is not called.
+  /// `core` must outlive this object. Its open, accept and answer are called from the burst's
+  /// thread. Its deliver is never called.
   explicit BurstDesk(GovernorPort& core) : core_(core) {}
 
   BurstDesk(const BurstDesk&) = delete;
   BurstDesk& operator=(const BurstDesk&) = delete;
   BurstDesk(BurstDesk&&) = delete;
   BurstDesk& operator=(BurstDesk&&) = delete;
-  /// Ends a burst that runs, within a tenth of a second.
+  /// Stops a running burst within a tenth of a second.
   ~BurstDesk() = default;
 
-  /// The response to a request about a burst, at once; none where it is the core's to answer.
-  /// Refuses with errc::agent_burst_runs and errc::agent_burst_unknown, and with what ended a
-  /// burst.
+  /// Responds to a request about a burst without blocking, or returns nothing if the request is for
+  /// the core. The response may be errc::agent_burst_runs, errc::agent_burst_unknown or the error
+  /// that ended a burst.
   [[nodiscard]] std::optional<std::vector<Byte>> answer(ByteView request);
 
  private:
@@ -46,14 +45,15 @@ class BurstDesk {
   GovernorPort& core_;
   Mutex mutex_;
   std::optional<Outcome<std::vector<Byte>>> outcome_ DAYMARK_GUARDED_BY(mutex_);
-  std::uint32_t number_ = 0;  ///< of the newest burst
-  std::jthread thread_;       ///< last: it is joined before the others go
+  std::uint32_t number_ = 0;  ///< The number of the newest burst.
+  std::jthread thread_;       ///< Declared last, so that it is joined first.
 };
 
-/// Lets the governor behind `host` run a session, waits for it, and returns the receipt. None where
-/// it has no socket of its own (errc::gov_operation). Errors (subject: the address): what ended the
-/// session; those of the transport; errc::net_timeout where the host says nothing more, or where
-/// `stop` ended the waiting: the session goes on without anyone who asks for its outcome.
+/// Has the governor behind `host` run a session, waits for it, and returns the receipt. Returns
+/// nothing if the governor has no socket of its own (errc::gov_operation). Errors, with the address
+/// as their subject: the error that ended the session; those of the transport; errc::net_timeout if
+/// the host stops responding or `stop` is requested, in which case the session continues
+/// unobserved.
 [[nodiscard]] std::optional<Outcome<std::vector<Byte>>> ask_burst(const governor::Transport& host,
                                                                   const BeaconRoute& route,
                                                                   const RangingPatience& patience,

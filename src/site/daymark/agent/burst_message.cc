@@ -16,7 +16,7 @@ using cbor::Writer;
 constexpr std::uint64_t number_max = std::numeric_limits<std::uint32_t>::max();
 constexpr std::size_t begin_items = 6;
 
-/// The number of a request with one argument; none where it has no such form.
+/// Returns the operation of a request with one argument, or nothing if it has another form.
 std::optional<BurstOp> burst_op(Reader& in) {
   const auto items = in.enter_array(3);
   const auto version = items ? in.read_unsigned() : Result<std::uint64_t>(0);
@@ -28,7 +28,7 @@ std::optional<BurstOp> burst_op(Reader& in) {
   return std::nullopt;
 }
 
-/// At least 1: nothing is asked for no time.
+/// Reads a number from 1 to `most`.
 Result<std::uint64_t> read_count(Reader& in, std::uint64_t most) {
   DAYMARK_TRY(const std::uint64_t value, in.read_unsigned_up_to(most));
   if (value == 0) return fail(errc::gov_message);
@@ -60,7 +60,7 @@ Result<BurstRequest> read_query(Reader& in) {
   return BurstQuery{static_cast<std::uint32_t>(number)};
 }
 
-/// [1, 0, result], or the refusal in it.
+/// Returns a reader at the result in [1, 0, result], or the error that the response contains.
 Result<Reader> open_response(ByteView response) {
   Reader in(response);
   DAYMARK_CHECK(governor::read_response(in));
@@ -105,7 +105,7 @@ std::optional<Result<BurstRequest>> parse_burst_request(ByteView request) {
   Reader in(request);
   const std::optional<BurstOp> op = burst_op(in);
   if (!op) return std::nullopt;
-  // The head of the array says how many items follow.
+  // The array's header gives the number of items.
   Reader again(request);
   if (!again.enter_array_of(3)) return fail(errc::gov_message);
   Result<BurstRequest> out = *op == BurstOp::begin ? read_begin(in) : read_query(in);

@@ -1,12 +1,12 @@
-// The messages about a governor's own socket. They go over the governor's local socket beside its
-// own, are answered by its host and never reach the core (governor/message.h has the form of both).
+// The messages that control bursts. They share the governor's local socket and message format
+// (governor/message.h), but its host answers them and they never reach the core.
 //
 //   [1, 72, [beacon, address, ms for a reply, tries, ms for all, busy]]  -> number of the burst
 //   [1, 73, number]  -> null while it runs, then the receipt
 //
-// A burst is one session with a beacon, from the cookie to the receipt. The receipt is handed to
-// the core by whoever asked, as one that was carried is. A governor without a socket (firmware
-// behind its channel, an earlier program) refuses both with errc::gov_operation.
+// A burst is one session with a beacon, from the cookie to the receipt. The client then delivers
+// the receipt to the core, as it does after a relayed session. A governor without a socket
+// (firmware, or an earlier release) refuses both messages with errc::gov_operation.
 #pragma once
 
 #include <optional>
@@ -21,7 +21,7 @@ namespace daymark::agent {
 
 enum class BurstOp : std::uint8_t { begin = 72, outcome = 73 };
 
-/// What one burst may take at most, whatever is asked for.
+/// The time limit of one burst, even if the request asks for more.
 inline constexpr Millis burst_longest = seconds(60);
 inline constexpr unsigned burst_tries_max = 16;
 inline constexpr std::size_t burst_address_max = 64;
@@ -37,19 +37,19 @@ struct BurstQuery {
 
 using BurstRequest = std::variant<BurstBegin, BurstQuery>;
 
-/// None where the request is not about a burst: it is the core's, well-formed or not.
-/// Errors: errc::gov_message, errc::cbor_*.
+/// Returns nothing if the request is not about a burst. The core then handles it, even if it is
+/// malformed. Errors: errc::gov_message, errc::cbor_*.
 [[nodiscard]] std::optional<Result<BurstRequest>> parse_burst_request(ByteView request);
 [[nodiscard]] std::vector<Byte> print_burst_request(const BurstRequest& request);
 
-/// What has become of a burst: none while it runs.
+/// The receipt of a burst, or nothing while it is running.
 using BurstState = std::optional<std::vector<Byte>>;
 
-// The answers, [1, 0, result].
+// These encode the responses, which have the form [1, 0, result].
 [[nodiscard]] std::vector<Byte> print_burst_number(std::uint32_t number);
 [[nodiscard]] std::vector<Byte> print_burst_state(const BurstState& state);
 [[nodiscard]] std::vector<Byte> print_burst_refusal(Error error);
-/// Errors: what the host answered, errc::gov_response, errc::cbor_*.
+/// Errors: the host's refusal, errc::gov_response, errc::cbor_*.
 [[nodiscard]] Result<std::uint32_t> parse_burst_number(ByteView response);
 [[nodiscard]] Result<BurstState> parse_burst_state(ByteView response);
 

@@ -9,7 +9,7 @@ namespace daymark::agent {
 
 namespace {
 
-/// The chip answers the nonce that it drew last, or draws one.
+/// Has the GPU answer its latest enrolment nonce, and generate one first if it has none.
 Outcome<std::vector<Byte>> answer_of(governor::Client& chip, const std::vector<Byte>& charter) {
   Outcome<std::vector<Byte>> answer = chip.answer_enrolment(charter);
   if (answer || answer.error().error.code != errc::gov_no_enrolment) return answer;
@@ -17,7 +17,7 @@ Outcome<std::vector<Byte>> answer_of(governor::Client& chip, const std::vector<B
   return chip.answer_enrolment(charter);
 }
 
-/// The enrolment with all signatures.
+/// Returns the enrolment order with all signatures.
 Outcome<std::vector<Byte>> signed_order(authority::Admission admission,
                                         const order::Charter& charter, const EnrolmentPeers& peers,
                                         const EnrolmentSigners& signers) {
@@ -39,8 +39,8 @@ Outcome<std::string> submit_enrolment(const authority::Admission& admission,
   return peers.authority->submit(order);
 }
 
-/// The authority tells only for a waiting GPU which restrictions its enrolment must carry. Returns
-/// false if there are none.
+/// Adds the restrictions that the enrolment must carry, which the authority reveals only for a
+/// waiting GPU. Returns false if there are none.
 bool add_carried(authority::Admission& admission, const authority::AuthorityClient& authority) {
   if (!authority.post_admission(admission)) return false;
   for (const auto& waiting : authority.admissions().value_or(std::vector<authority::Admission>{}))
@@ -64,7 +64,7 @@ Outcome<crypto::PublicKey> enrol_chip(const EnrolmentPeers& peers, const Enrolme
   const authority::AuthorityClient& authority = *peers.authority;
   DAYMARK_TRY(const std::vector<Byte> encoded, authority.charter());
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
-  // A fresh nonce: whatever was signed for an earlier one is void.
+  // A fresh nonce invalidates anything that was signed for an earlier one.
   DAYMARK_CHECK(peers.chip->begin_enrolment());
   DAYMARK_TRY(authority::Admission admission, ask_admission(*peers.chip, encoded, label));
   Outcome<std::string> submitted = submit_enrolment(admission, charter, peers, signers);

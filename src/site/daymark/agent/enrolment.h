@@ -1,5 +1,5 @@
-// Brings a chip under a charter: the chip answers, maker and owner agree, the order is logged and
-// handed to the chip (docs/spec/orders.md).
+// Enrols a GPU under a charter. The GPU signs an answer, the maker and the owner approve it, and
+// the order is logged and given to the GPU (docs/spec/orders.md).
 #pragma once
 
 #include <string>
@@ -13,19 +13,19 @@
 
 namespace daymark::agent {
 
-/// What the maker's voucher says of the chip.
+/// How the maker's voucher describes the GPU.
 struct ChipLabel {
   std::string model;
   std::string serial;
 };
 
 struct EnrolmentSigners {
-  crypto::Signer* maker = nullptr;       ///< vouches for chip and owner
-  crypto::Signer* owner = nullptr;       ///< consents to the charter
-  std::vector<crypto::Signer*> parties;  ///< the quorum's
+  crypto::Signer* maker = nullptr;       ///< Vouches for the GPU and its owner.
+  crypto::Signer* owner = nullptr;       ///< Consents to the charter.
+  std::vector<crypto::Signer*> parties;  ///< Enough parties for the quorum.
 };
 
-/// Where the chip and the log are, and by which clock.
+/// The governor, the authority and the clock that an enrolment uses.
 struct EnrolmentPeers {
   governor::Client* chip = nullptr;
   const authority::AuthorityClient* authority = nullptr;
@@ -33,14 +33,16 @@ struct EnrolmentPeers {
   Random* random = nullptr;
 };
 
-/// What the chip says to a charter, for parties that are elsewhere. The same as long as nobody else
-/// begins its enrolment. Errors: errc::gov_enrolled, those of the governor.
+/// Returns the GPU's answer to a charter, for parties that sign on other machines. The answer stays
+/// the same until someone begins another enrolment. Errors: errc::gov_enrolled, those of the
+/// governor.
 [[nodiscard]] Outcome<authority::Admission> ask_admission(governor::Client& chip,
                                                           const std::vector<Byte>& charter,
                                                           const ChipLabel& label);
 
-/// The enrolled chip's key. Errors: those of the signers, the authority and the chip; where the
-/// chip has taken the order and only its receipt is on the way, the next agent's business.
+/// Returns the key of the enrolled GPU. Errors: those of the signers, the authority and the
+/// governor. If the GPU has accepted the order and only its receipt is undelivered, that is left to
+/// the next agent.
 [[nodiscard]] Outcome<crypto::PublicKey> enrol_chip(const EnrolmentPeers& peers,
                                                     const EnrolmentSigners& signers,
                                                     const ChipLabel& label);

@@ -16,9 +16,9 @@ namespace daymark::agent {
 struct FirmwareProcess::Core {
   explicit Core(Machine started) : machine(std::move(started)), channel(machine.channel()) {}
 
-  /// An empty answer says that there is none, as a governor on the host does.
+  /// An empty result means that there is no response, as with a governor on the host.
   std::vector<Byte> carry(ByteView request) {
-    // A chip behind its channel has no socket: the chip is not asked, since it would count that.
+    // Firmware has no socket for bursts. We refuse on its behalf, because it counts refusals.
     if (parse_burst_request(request)) {
       return print_burst_refusal({errc::gov_operation, no_field, 0});
     }
@@ -34,7 +34,7 @@ struct FirmwareProcess::Core {
   bool machine_ended = false;
 };
 
-/// Until the image has answered who it is.
+/// Waits until the firmware has answered a request for its identity.
 Outcome<void> FirmwareProcess::Core::await(Millis limit) {
   SystemClock clock;
   const TickMillis end = clock.tick() + limit;

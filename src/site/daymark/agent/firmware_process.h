@@ -1,8 +1,8 @@
-// A governor as firmware of a simulated machine, behind a local socket for many clients: what
-// GovernorProcess is for a governor on the host.
+// Runs a governor as the firmware of a simulated machine, and serves it on a local socket as
+// GovernorProcess does for a governor on the host.
 //
-// The machine's channel takes one peer at a time; agent, gate and command line share it here. Level
-// L1 all the same: see agent/machine.h.
+// The machine's channel accepts one client at a time, so the agent, the gate and the command line
+// share it through this process. The level is still L1 (see agent/machine.h).
 #pragma once
 
 #include <memory>
@@ -16,15 +16,15 @@ namespace daymark::agent {
 
 struct FirmwareOptions {
   MachineOptions machine;
-  std::string socket;  ///< path of the socket that it answers at
+  std::string socket;  ///< The path of the socket that it listens on.
   Millis start_limit = seconds(20);
 };
 
-/// Owns machine and socket. `run` belongs to one thread; `stop` to any.
+/// Owns the machine and the socket. Only one thread may call `run`, and any may call `stop`.
 class FirmwareProcess {
  public:
-  /// Starts the machine, waits for its first answer, listens. Errors: those of Machine::start,
-  /// errc::agent_machine, what the governor itself answers, those of sockets.
+  /// Starts the machine, waits for its first response, and listens on the socket. Errors: those of
+  /// Machine::start, errc::agent_machine, the governor's refusals, socket errors.
   [[nodiscard]] static Outcome<FirmwareProcess> open(const FirmwareOptions& options);
 
   FirmwareProcess(FirmwareProcess&&) noexcept;
@@ -35,7 +35,7 @@ class FirmwareProcess {
 
   [[nodiscard]] const crypto::PublicKey& chip_key() const;
 
-  /// Carries requests until stop(). Errors: errc::agent_machine where the machine ended by itself.
+  /// Forwards requests until stop() is called. Errors: errc::agent_machine if the machine exits.
   [[nodiscard]] Outcome<void> run();
   void stop();
 

@@ -48,7 +48,7 @@ Outcome<crypto::SecretKey> load_or_make_key(const std::string& folder, Random& r
   return keys.sign;
 }
 
-/// Files and, where there is one, the TPM: what a governor rests on.
+/// A governor's storage, and its TPM if it has one.
 struct Base {
   governor::FileStorage files;
   std::optional<tpm::Port> port;
@@ -56,7 +56,7 @@ struct Base {
   std::string tpm_name;
 };
 
-/// What the TPM is by its certificate. One without says nothing that counts: the level stays L1.
+/// Identifies the TPM by its certificate. Without a certificate, the level stays L1.
 Outcome<void> name_tpm(Base& base) {
   DAYMARK_TRY(const evidence::TpmIdentity identity, base.port->identity());
   const auto certificate = evidence::certificate_of(identity);
@@ -97,7 +97,7 @@ Outcome<Digest> own_program() {
 }
 
 struct GovernorHost::Core final : GovernorPort {
-  /// Takes what `base` owns; the copy of the key in it is left for the caller to erase.
+  /// Takes ownership of the contents of `base`. The caller must erase the copy of the key in it.
   Core(Base& base, std::string directory, Clock& time, Random& source)
       : files(std::move(base.files)),
         port(std::move(base.port)),
@@ -166,7 +166,7 @@ struct GovernorHost::Core final : GovernorPort {
     return std::move(attestation.bytes);
   }
 
-  // What a burst asks of the core, from its own thread.
+  // Returns a client through which a burst calls the core from its own thread.
   governor::Client burst_client() {
     return governor::Client([this](ByteView request) -> Outcome<std::vector<Byte>> {
       const MutexLock lock(mutex);
@@ -190,7 +190,7 @@ struct GovernorHost::Core final : GovernorPort {
     return tag;
   }
 
-  /// The agent does: a receipt from a burst comes to the core as any other does.
+  /// Does nothing, because the agent delivers a burst's receipt to the core like any other.
   Outcome<void> deliver(std::size_t /*beacon*/, ByteView /*receipt*/) override { return {}; }
 
   Mutex mutex;  ///< A server's thread and a burst's thread share the governor and the TPM.
@@ -208,7 +208,7 @@ struct GovernorHost::Core final : GovernorPort {
   TickMillis restart_at DAYMARK_GUARDED_BY(mutex);
   Millis pause DAYMARK_GUARDED_BY(mutex) = seconds(1);
   ByteArray<governor::response_size_max> space DAYMARK_GUARDED_BY(mutex){};
-  BurstDesk bursts{*this};  ///< last: it ends before the core goes
+  BurstDesk bursts{*this};  ///< Declared last, so that it stops before the core is destroyed.
 };
 
 Outcome<GovernorHost> GovernorHost::open(const GovernorGround& ground, Clock& clock,

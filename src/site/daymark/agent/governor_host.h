@@ -1,10 +1,11 @@
-// A governor on a host: files for flash, the machine's clock for the tick.
+// Runs a governor on the host, with files in place of flash and the machine's clock as its tick.
 //
-// Its level is L1: root on the host can read its key, put its files back and drive its tick. With a
-// TPM (tpm/port.h) it is L2: the key is sealed, the counter is the TPM's, and the host also answers
-// what tpm/exchange.h asks. The core is the same; root can still read the key while it runs.
+// Its level is L1, because root can read its key, restore old files and control its tick. With a
+// TPM (tpm/port.h) it is L2: the key is sealed, the counter is in the TPM, and the host also
+// answers the requests in tpm/exchange.h. The core is the same, and root can still read the key
+// while it runs.
 //
-// It opens one kind of socket by itself: to a beacon, when it is asked to run a session with it
+// The only connections that it opens are to beacons, when it is asked to run a session
 // (burst_message.h).
 //
 //   FOLDER/chip.key  FOLDER/chip.pub   made at the first start, 0600; never replaced
@@ -27,26 +28,26 @@
 
 namespace daymark::agent {
 
-/// What a governor is and rests on.
+/// The settings of a governor.
 struct GovernorGround {
   std::string folder;
-  crypto::PublicKey maker;        ///< whose vouchers count for enrolment
-  ledger::Peak peak;              ///< of the chip that it stands for
-  std::optional<Digest> program;  ///< own_program(), where it was asked before
-  std::string tcti;               ///< of its TPM; empty: none
-  std::uint32_t counter_index = tpm::default_counter_index;  ///< of its counter in the TPM
+  crypto::PublicKey maker;        ///< The key whose vouchers are accepted for enrolment.
+  ledger::Peak peak;              ///< The peak performance of its GPU.
+  std::optional<Digest> program;  ///< The result of own_program(), if it is already known.
+  std::string tcti;               ///< The TCTI of its TPM, or empty if it has none.
+  std::uint32_t counter_index = tpm::default_counter_index;  ///< Its counter's NV index.
 };
 
-/// Digest of the program that runs, which attestations state. Whoever controls the host can make it
-/// say anything (L1). Errors: errc::file_not_read.
+/// Returns the digest of the running program, which attestations state. Whoever controls the host
+/// can forge it (L1). Errors: errc::file_not_read.
 [[nodiscard]] Outcome<Digest> own_program();
 
-/// Owns key, storage and governor. Safe from several threads, one request at a time.
+/// Owns the key, the storage and the governor. Thread-safe; it handles one request at a time.
 class GovernorHost {
  public:
-  /// Loads or makes the chip's key and opens its state. `clock` and `random` outlive it. Errors:
-  /// those of FileStorage::open, of Governor::start, of keys, of Port::open; errc::agent_key_kept
-  /// where the folder holds the key of a governor of the other kind.
+  /// Loads or creates the GPU's key and opens its state. `clock` and `random` must outlive it.
+  /// Errors: those of FileStorage::open, Governor::start, key files and Port::open;
+  /// errc::agent_key_kept if the directory has a sealed key but no TPM is given, or the reverse.
   [[nodiscard]] static Outcome<GovernorHost> open(const GovernorGround& ground, Clock& clock,
                                                   Random& random);
 
@@ -56,26 +57,26 @@ class GovernorHost {
   GovernorHost& operator=(const GovernorHost&) = delete;
   ~GovernorHost();
 
-  /// The response to one request; empty where it could not be written.
+  /// Returns the response to one request, which is empty if it could not be encoded.
   [[nodiscard]] std::vector<Byte> answer(ByteView request);
 
-  /// Lets the governor look at the time, and restarts it after a failed save: to be called every
-  /// second.
+  /// Lets the governor check the time, and restarts it after a failed save. Call it every second.
   void advance();
 
   /// Sets the key whose vouchers count for enrolment, and restarts the governor if it differs.
   /// Errors: those of Governor::start.
   [[nodiscard]] Outcome<void> set_maker(const crypto::PublicKey& maker);
 
-  /// The way to it within this process. The host outlives it, and may be moved.
+  /// Returns an in-process transport to the governor. This object must outlive it, but may be
+  /// moved.
   [[nodiscard]] governor::Transport transport();
 
   [[nodiscard]] const crypto::PublicKey& chip_key() const;
 
-  /// What the TPM's certificate says that it is ("software TPM of …"); empty without a TPM.
+  /// The TPM's name from its certificate, such as "software TPM of …". It is empty without a TPM.
   [[nodiscard]] const std::string& tpm_name() const;
 
-  /// What it states: L1, or L2 with a TPM that has an endorsement certificate.
+  /// The level that it attests: L1, or L2 with a TPM that has an endorsement certificate.
   [[nodiscard]] Level level() const;
 
  private:

@@ -1,4 +1,4 @@
-// What a chip's agent last wrote into its state file, for those who decide without the governor.
+// Reads the state file of a GPU's agent, for gates that must decide without the governor.
 #pragma once
 
 #include <cstdint>
@@ -10,16 +10,16 @@
 namespace daymark::agent {
 
 struct LastState {
-  bool is_free = false;  ///< no licence limited the chip
+  bool is_free = false;  ///< No licence limited the GPU.
   bool absent = false;
-  std::uint32_t cluster_max = 0;  ///< of its licence; 0: it had none
+  std::uint32_t cluster_max = 0;  ///< The limit in its licence, or 0 if it had none.
   UnixMillis signed_time = {};    ///< A time that the GPU knew to have passed, or 0.
 };
 
-/// None where the file is missing or is no state.
+/// Returns nothing if the file is missing or malformed.
 [[nodiscard]] std::optional<LastState> read_last_state(const std::string& file);
 
-/// Whether the accelerator was not in the machine then.
+/// Whether the state file says that the GPU was not in the machine.
 [[nodiscard]] bool was_absent(const std::string& state_file);
 
 }  // namespace daymark::agent

@@ -18,11 +18,11 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t sector_size = std::size_t{256} << 10U;  // of the machine's flash
+constexpr std::size_t sector_size = std::size_t{256} << 10U;  // Of the machine's flash.
 
 constexpr std::size_t bank_size = std::size_t{32} << 20U;
 
-/// Fills a file up to the size of a bank of flash; the rest stays a hole.
+/// Extends a file to the size of a flash bank, as a sparse file.
 Outcome<void> fill_up(const std::string& path) {
   std::error_code failed;
   fs::resize_file(path, bank_size, failed);
@@ -41,7 +41,7 @@ Outcome<void> prepare_rom(const std::string& path, const std::string& first_stag
   return none ? refuse(errc::file_not_written, path, none.message()) : Outcome<void>{};
 }
 
-/// The maker's sector, without the other 32 MiB.
+/// Reads only the maker's sector, and not the other 32 MiB.
 Outcome<std::vector<Byte>> read_maker_sector(const std::string& path) {
   std::vector<Byte> out(sector_size);
   std::ifstream file(path, std::ios::binary);
@@ -70,7 +70,7 @@ std::string first_stage_of(const MachineOptions& options) {
   return (fs::path(options.image).parent_path() / "first_stage.bin").string();
 }
 
-/// Names are relative to the folder: no comma or length of a path can get in the way.
+/// Paths are relative to the machine's directory, so that commas and long paths do no harm.
 std::vector<std::string> arguments_of(const MachineOptions& options) {
   std::vector<std::string> out{options.program,
                                "-M",

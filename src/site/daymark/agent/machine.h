@@ -1,8 +1,9 @@
-// A chip as a simulated machine: QEMU with the governor's image, a file for its flash and a local
-// socket for its channel.
+// Simulates a chip with QEMU, which runs the governor's image. Its flash is a file, and its channel
+// is a local socket.
 //
-// The machine's host holds everything: it can read key and memory out of the files and the process,
-// put flash back and stop time. What it can't do by the channel is what the image refuses.
+// The host has full control. It can read the key and the memory from the files and the process,
+// restore old flash and stop time. Only requests through the channel are subject to the image's
+// checks.
 //
 //   FOLDER/rom.bin       the first stage, read only for the machine; made at the first start
 //   FOLDER/flash.bin     made at the first start, with the maker's page and image; 0600
@@ -26,21 +27,21 @@ namespace daymark::agent {
 
 struct MachineOptions {
   std::string folder;
-  std::string image;        ///< that the maker puts in: build/firmware/rv64/governor.bin
-  std::string first_stage;  ///< empty: first_stage.bin beside the image
-  std::string program = "qemu-system-riscv64";  ///< found by PATH
-  std::vector<std::string> more;                ///< further arguments
-  governor::MakerPage page;                     ///< what the maker puts into a new chip
+  std::string image;        ///< For a new chip: build/firmware/rv64/governor.bin.
+  std::string first_stage;  ///< The default is first_stage.bin beside the image.
+  std::string program = "qemu-system-riscv64";  ///< It is looked up in PATH.
+  std::vector<std::string> more;                ///< Further arguments for QEMU.
+  governor::MakerPage page;                     ///< The maker's data for a new chip.
 };
 
-/// What a maker leaves in a chip's flash: its page and its image, and no key.
+/// Returns the flash of a new chip, which has the maker's page and the image but no key.
 [[nodiscard]] std::vector<Byte> make_flash(const governor::MakerPage& page, ByteView image);
 
-/// One running machine; ended with the object, or with this process. Not thread-safe.
+/// A running machine, which ends with this object or this process. Not thread-safe.
 class Machine {
  public:
-  /// Errors: errc::agent_machine, errc::agent_flash, errc::agent_image where the flash was made
-  /// with another image, those of files.
+  /// Errors: errc::agent_machine, errc::agent_flash, errc::agent_image if the flash was created
+  /// with another image, file errors.
   [[nodiscard]] static Outcome<Machine> start(const MachineOptions& options);
 
   Machine(Machine&& other) noexcept;
@@ -53,10 +54,10 @@ class Machine {
 
   [[nodiscard]] bool is_running();
 
-  /// The machine's process; negative where it has ended.
+  /// The ID of the machine's process, which is negative once it has exited.
   [[nodiscard]] pid_t process() const;
 
-  /// As a loss of power.
+  /// Stops the machine as a power failure would.
   void kill();
 
  private:

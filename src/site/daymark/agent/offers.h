@@ -1,4 +1,4 @@
-// What a chip was handed, and what it said: an agent hands over nothing twice in vain.
+// Remembers what an agent has offered to a GPU and how it responded, to avoid useless repeats.
 #pragma once
 
 #include <map>
@@ -11,26 +11,26 @@
 
 namespace daymark::agent {
 
-/// What a chip's answer rests on, besides what it is handed. Some refusals end by themselves:
-/// another charter binds (errc::gov_charter_waiting), the order that a leaf asks for has come
-/// (errc::gov_leaf_position). Then this is another.
+/// The parts of a GPU's state on which its response depends. Some refusals end when this changes:
+/// another charter takes effect (errc::gov_charter_waiting), or the order that a leaf requires
+/// arrives (errc::gov_leaf_position).
 struct OrderGround {
   order::StreamHead fleet;
   order::StreamHead own;
   Digest charter{};
   std::vector<Digest> announced;
   Digest suspending{};
-  std::uint64_t taken = 0;  ///< orders that the chip took from this agent: not all of them show
+  std::uint64_t taken = 0;  ///< The number of orders that it accepted from this agent.
 
-  /// All but `taken`.
+  /// Sets all fields except `taken`.
   [[nodiscard]] static OrderGround of(const governor::Status& status);
   friend bool operator==(const OrderGround&, const OrderGround&) = default;
 };
 
-/// Orders, appeals and leaves by a hash each. Not thread-safe.
+/// Identifies orders, appeals and leaves by their hashes. Not thread-safe.
 class Offers {
  public:
-  /// A refusal is asked about again after `patience`, where nothing else speaks for it.
+  /// A refused item is offered again after `patience`, even if nothing has changed.
   explicit Offers(Millis patience) : patience_(patience) {}
 
   /// True if the item is new, the chip accepted it under another charter, or the chip rejected it
@@ -38,7 +38,7 @@ class Offers {
   /// we avoid needless retries.
   [[nodiscard]] bool is_due(const Digest& what, const OrderGround& ground, UnixMillis now) const;
 
-  /// Why the chip refused it last; null where it didn't.
+  /// Returns the reason for the latest refusal of the item, or null if there was none.
   [[nodiscard]] const Failure* refusal_of(const Digest& what) const;
 
   void note_taken(const Digest& what, const OrderGround& ground);

@@ -18,14 +18,14 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr std::string_view suffix = ".receipt";
-/// Far above any receipt: what is larger is nothing that an agent wrote.
+/// This is far larger than any receipt, so an agent cannot have written a larger file.
 constexpr std::size_t receipt_size_max = 8192;
 
 std::string name_of(std::uint64_t number) {
   return fmt::format("{:012}{}", number, suffix);
 }
 
-/// The number in a name that name_of gives; none for any other name.
+/// The inverse of name_of. Returns nothing for any other name.
 std::optional<std::uint64_t> number_of(const std::string& name) {
   std::uint64_t number = 0;
   std::from_chars(name.data(), name.data() + name.size(), number);
@@ -64,7 +64,7 @@ Outcome<void> Outbox::add(std::vector<Byte> receipt) {
   const auto at = waiting_.emplace(next_++, std::move(receipt)).first;
   if (folder_.empty()) return {};
   Outcome<void> written = write_new_file(path_of(at->first), at->second);
-  // Another agent has this number: its receipt stays.
+  // Another agent has used this number, and its receipt must not be overwritten.
   const bool taken = !written && written.error().error.code == errc::file_exists;
   if (!taken) return written;
   std::vector<Byte> again = std::move(at->second);

@@ -1,4 +1,4 @@
-// What the chip signed and the authority has not taken yet.
+// A queue of the receipts that a GPU has signed and the authority has not accepted yet.
 #pragma once
 
 #include <cstdint>
@@ -12,25 +12,26 @@
 
 namespace daymark::agent {
 
-/// Receipts wait here in the order in which they were signed. With a folder they outlive the agent:
-/// each is a file `NUMBER.receipt` until it was taken. A crash in between has one posted twice,
-/// which the authority stores once. So does a second agent on the folder. Not thread-safe.
+/// Receipts wait in the order in which they were signed. With a directory they survive a restart,
+/// because each is a file `NUMBER.receipt` until it has been accepted. After a crash, or with a
+/// second agent on the directory, a receipt may be posted twice, and the authority stores it once.
+/// Not thread-safe.
 class Outbox {
  public:
-  /// An outbox in memory alone.
+  /// Creates an outbox that is kept only in memory.
   Outbox() = default;
 
-  /// Makes the folder, and takes up what an agent before left in it. Files of other names stay
-  /// untouched. Errors: errc::file_not_written, errc::file_not_opened, errc::file_not_read,
+  /// Creates the directory, and loads the receipts that an earlier agent left in it. Other files
+  /// are ignored. Errors: errc::file_not_written, errc::file_not_opened, errc::file_not_read,
   /// errc::file_too_large.
   [[nodiscard]] static Outcome<Outbox> open(std::string folder);
 
-  /// Keeps a receipt, in memory even where this fails. Errors: errc::file_not_written.
+  /// Adds a receipt. After an error it is still kept in memory. Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> add(std::vector<Byte> receipt);
 
   using Post = std::function<Outcome<void>(ByteView receipt)>;
-  /// Offers each, and forgets those taken: one that is not taken holds up no other. Errors: the
-  /// last of `post`'s, or errc::file_not_written for a file that can't be removed.
+  /// Posts each receipt and removes those that were accepted. A failure does not block the others.
+  /// Errors: the last error of `post`, or errc::file_not_written for a file that can't be removed.
   [[nodiscard]] Outcome<void> send(const Post& post);
 
   [[nodiscard]] std::size_t size() const { return waiting_.size(); }
@@ -39,7 +40,7 @@ class Outbox {
   [[nodiscard]] std::string path_of(std::uint64_t number) const;
   [[nodiscard]] Outcome<void> forget(std::uint64_t number) const;
 
-  std::string folder_;  ///< empty: in memory alone
+  std::string folder_;  ///< Empty if the outbox is only in memory.
   std::map<std::uint64_t, std::vector<Byte>> waiting_;
   std::uint64_t next_ = 1;
 };

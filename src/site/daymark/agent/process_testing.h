@@ -1,5 +1,5 @@
-// A governor as a process on a thread of its own, enrolled in a world. Tests and benchmarks only;
-// link daymark_governor_testing.
+// Runs a GovernorProcess on a thread and enrols it in a test world. It is only for tests and
+// benchmarks, which must link daymark_governor_testing.
 #pragma once
 
 #include <filesystem>
@@ -12,7 +12,7 @@
 
 namespace daymark::agent::testing {
 
-/// Runs a process on a thread for as long as it lives.
+/// Runs a process on a thread until this object is destroyed.
 class RunningProcess {
  public:
   explicit RunningProcess(GovernorProcess process)
@@ -33,7 +33,7 @@ class RunningProcess {
   std::thread thread_;
 };
 
-/// A folder of this process and test alone, with the options of a governor in it.
+/// A directory that is unique to this process and test, and the options for a governor in it.
 class ProcessFolder {
  public:
   explicit ProcessFolder(const std::string& name)
@@ -60,7 +60,7 @@ class ProcessFolder {
   std::filesystem::path path_;
 };
 
-/// Enrols the chip that drew `nonce`, under the world's charter.
+/// Enrols the GPU that generated `nonce` under the world's charter.
 [[nodiscard]] inline Outcome<governor::Signed<governor::OrderReceipt>> enrol_with(
     governor::testing::World& world, governor::Client& client, const Digest& nonce) {
   DAYMARK_TRY(const governor::Identity identity, client.identify());
@@ -81,7 +81,7 @@ class ProcessFolder {
   return client.enrol(governor::testing::parts_of(logged), world.encoded_charter());
 }
 
-/// The world's charter with this as its first beacon.
+/// Makes this the first beacon in the world's charter.
 inline void pin_first_beacon(governor::testing::World& world, const crypto::PublicKey& key,
                              const order::PlaceE7& place) {
   order::Charter source = world.source();
@@ -90,7 +90,7 @@ inline void pin_first_beacon(governor::testing::World& world, const crypto::Publ
   world.set_charter(source);
 }
 
-/// Frames to the governor that listens at `socket`.
+/// Returns a transport to the governor that listens at `socket`.
 [[nodiscard]] inline governor::Transport transport_to(const std::string& socket) {
   return [connection = std::make_shared<net::FrameClient>(socket)](ByteView request) {
     return connection->call(request);

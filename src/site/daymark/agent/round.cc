@@ -66,8 +66,8 @@ Outcome<void> BeaconSearch::ask(const authority::AuthorityClient& authority,
   return {};
 }
 
-/// Keeps the newest announcement of each beacon. Those that only the next charter names are kept,
-/// too, up to a bound: the amendment may bind during an outage.
+/// Keeps the newest announcement of each beacon. A limited number of beacons that only the next
+/// charter names are kept too, because the amendment may take effect during an outage.
 void BeaconSearch::take(ByteView list, const order::Charter& charter, UnixMillis now) {
   constexpr std::size_t beacons_kept = 64;
   for (authority::SignedHelper& word : authority::open_helpers(list)) {
@@ -142,7 +142,7 @@ bool Round::awaits_enrolment() {
          !has_elapsed(minutes(10), *applied_at_, options_.enrolment.clock->now());
 }
 
-/// Every few seconds, until the chip is enrolled.
+/// Requests the enrolment every few seconds, until the GPU is enrolled.
 void Round::apply() {
   constexpr Millis look_again = seconds(3);
   if (!asks_ || awaits_enrolment() || clock_.tick() < ask_again_) return;
@@ -156,7 +156,7 @@ void Round::apply() {
   awaited_ = {};
 }
 
-/// A full disk takes the state from those who read it, not the chip its agent.
+/// On a full disk, the files go out of date but the agent keeps running.
 Outcome<void> Round::write_down() const {
   if (!options_.state_file.empty())
     DAYMARK_CHECK(write_text(options_.state_file, agent_state_json(agent_.state())));

@@ -1,5 +1,5 @@
-// What an agent does again and again: one cycle, and what surrounds it. It asks for the chip's
-// enrolment while it has none, looks for its beacons, and writes down what is known.
+// One round of an agent's loop. Besides running the agent's cycle, it requests the GPU's enrolment
+// if necessary, looks up its beacons, and writes the state and metrics files.
 #pragma once
 
 #include <map>
@@ -16,11 +16,11 @@ class Client;
 namespace daymark::agent {
 
 struct RoundOptions {
-  ChipLabel label;            ///< to ask for the enrolment; without a model nobody asks
-  bool finds_beacons = true;  ///< by the authority; else those of the agent's options stay
-  std::string state_file;     ///< these two may be empty
-  std::string metrics_file;   ///< for node_exporter's textfile collector
-  std::string who = "agent";  ///< speaks in the log
+  ChipLabel label;            ///< Enrolment is requested only if this has a model.
+  bool finds_beacons = true;  ///< If false, the beacons in the agent's options are used.
+  std::string state_file;     ///< May be empty.
+  std::string metrics_file;   ///< For node_exporter's textfile collector. May be empty.
+  std::string who = "agent";  ///< The prefix of its log messages.
   /// Keeps the beacons' addresses for a start during an outage; may be empty.
   std::string beacons_file = {};  // NOLINT(readability-redundant-member-init)
   /// Another authority of the fleet, which is asked for them as well; may be null.
@@ -31,7 +31,7 @@ struct RoundOptions {
   authority::sync::Client* sync = nullptr;
 };
 
-/// Tells of trouble once, until it changes.
+/// Logs a problem once, and again only when it changes.
 class Teller {
  public:
   explicit Teller(std::string who) : who_(std::move(who)) {}
@@ -43,17 +43,17 @@ class Teller {
   std::string told_;
 };
 
-/// Where the chip's beacons are: by the authorities, and by what they said before.
+/// Finds the addresses of the GPU's beacons from the authorities and from their earlier responses.
 class BeaconSearch {
  public:
   BeaconSearch(const authority::AuthorityClient& authority, governor::Client& chip,
                std::string file = {}, const authority::AuthorityClient* standby = nullptr)
       : authority_(authority), standby_(standby), chip_(chip), file_(std::move(file)) {}
 
-  /// Looks again after some minutes, and whenever the chip holds another charter. Errors: those of
-  /// the authority and the governor.
+  /// Queries them again after some minutes, and whenever the GPU's charter changes. Errors: those
+  /// of the authority and the governor.
   [[nodiscard]] Outcome<void> look(Agent& agent);
-  /// The same with announcements that have arrived by themselves. They may be empty.
+  /// Like look, with announcements that the sync has delivered. They may be empty.
   [[nodiscard]] Outcome<void> look_in(const std::vector<Byte>& announced, Agent& agent);
 
  private:
@@ -75,15 +75,15 @@ class BeaconSearch {
   TickMillis looked_;
 };
 
-/// Not thread-safe. References outlive it.
+/// Not thread-safe. The referenced objects must outlive it.
 class Round {
  public:
   Round(Agent& agent, governor::Client& chip, const authority::AuthorityClient& authority,
         RoundOptions options);
 
-  /// Trouble is told in the log; the next round tries again.
+  /// Problems are logged, and the next round tries again.
   void run(const std::stop_token& stop);
-  /// Its two halves, for a caller that sends the agents' statements in between.
+  /// The two halves of run(), for a caller that sends the agents' statements in between.
   void relay(const std::stop_token& stop);
   void report();
 

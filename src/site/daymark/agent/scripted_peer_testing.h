@@ -1,4 +1,4 @@
-// A peer on a thread that says what the test says. Tests only.
+// A mock network peer for tests, which runs on its own thread.
 #pragma once
 
 #include <atomic>
@@ -10,7 +10,7 @@
 
 namespace daymark::agent::testing {
 
-/// Answers nothing, or what the test says; `with` is called on its thread.
+/// Sends the response that the test chooses, if any. `with` is called on the peer's thread.
 struct ScriptedPeer {
   explicit ScriptedPeer(std::function<std::vector<Byte>(const net::Datagram&)> with)
       : reply(std::move(with)), socket(*net::UdpSocket::bind({})) {

@@ -12,9 +12,6 @@
 
 namespace daymark::audit {
 
-// Parses the table of controls and firmware messages in each release of NVIDIA's open driver.
-// The format is described in data/audit/nvidia-driver/README.md.
-
 /// The maximum size of a table file.
 inline constexpr std::size_t driver_table_max = 8UL << 20;
 
@@ -36,7 +33,9 @@ struct DriverTable {
   std::vector<DriverRow> rows;
 };
 
-/// Errors: errc::audit_driver_table with `file`, the line number and the cause.
+/// Parses the table of controls and firmware messages in each release of NVIDIA's open driver
+/// (data/audit/nvidia-driver/README.md). Errors: errc::audit_driver_table with `file`, the line
+/// number and the cause.
 [[nodiscard]] Outcome<DriverTable> parse_driver_table(std::string_view text,
                                                       const std::string& file);
 

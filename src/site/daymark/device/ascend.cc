@@ -20,8 +20,6 @@ namespace daymark::device::internal {
 
 namespace {
 
-// Reads Ascend devices through the driver's management library (DCMI).
-
 /// How the library numbers a device. The dcmiv2 functions of the Ascend 950 have no card number,
 /// and `device` is then the logical ID.
 struct DcmiPlace {

@@ -1,4 +1,4 @@
-// Texts as C structs hold them.
+// Converts the character arrays in C structs to strings.
 #pragma once
 
 #include <algorithm>
@@ -7,7 +7,7 @@
 
 namespace daymark::device::internal {
 
-/// Up to the first zero, or whole.
+/// Returns the text before the first NUL, or the whole array if it has none.
 template <std::size_t Size>
 [[nodiscard]] std::string text_in(const std::array<char, Size>& characters) {
   return {characters.begin(), std::ranges::find(characters, '\0')};

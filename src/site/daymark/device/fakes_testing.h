@@ -1,4 +1,4 @@
-// The fakes of the vendors' libraries, for tests.
+// Configures the mocks of the vendors' libraries, for tests.
 #pragma once
 
 #include <cstdlib>
@@ -11,10 +11,10 @@
 
 namespace daymark::device::testing {
 
-/// What the accelerators of one vendor are (fake/machine_internal.h), for as long as it lives.
+/// Describes one vendor's mock GPUs (fake/machine_internal.h) until this object is destroyed.
 class FakeChips {
  public:
-  /// `variable` is the one by which the vendor's fake finds its file.
+  /// `variable` is the environment variable in which the mock looks for its description file.
   explicit FakeChips(const char* variable) : variable_(variable) {
     ::setenv(variable, file.c_str(), 1);  // NOLINT(concurrency-mt-unsafe)
   }

@@ -1,5 +1,5 @@
-// What an accelerator is made of, what it is linked to and how it is protected, as its driver says.
-// What a driver does not say is absent: an empty text or list, or no value.
+// A GPU's components, links and protection settings, as its driver reports them. A value that the
+// driver does not report is an empty string, an empty list or an empty optional.
 #pragma once
 
 #include <cstdint>
@@ -10,35 +10,34 @@
 namespace daymark::device {
 
 struct Firmware {
-  std::string part;  ///< "VBIOS", "GSP"
+  std::string part;  ///< Such as "VBIOS" or "GSP".
   std::string version;
 };
 
-/// A link that is up, to another chip or to a switch.
+/// An active link to another GPU or to a switch.
 struct Link {
-  std::string kind;  ///< "nvlink", "xgmi"
-  std::string peer;  ///< "gpu", "switch", "cpu"
-  std::string pci;   ///< address of the peer
+  std::string kind;  ///< "nvlink" or "xgmi".
+  std::string peer;  ///< "gpu", "switch" or "cpu".
+  std::string pci;   ///< The PCI address of the peer.
 };
 
-/// The chips whose memory can be reached over links, on however many hosts: all that state the same
-/// values.
+/// GPUs that report the same values can reach each other's memory over links, even across hosts.
 struct LinkDomain {
-  std::string cluster;                  ///< hexadecimal
-  std::optional<std::uint32_t> clique;  ///< part of the cluster
+  std::string cluster;                  ///< In hexadecimal.
+  std::optional<std::uint32_t> clique;  ///< A partition of the cluster.
 };
 
-/// What is switched on for the whole host.
+/// The protection settings of the whole host.
 struct Protection {
-  std::optional<bool> confidential;     ///< confidential computing
-  std::optional<bool> developer_mode;   ///< in which confidential computing protects nothing
-  std::optional<bool> protected_pcie;   ///< several GPUs in one confidential machine
-  std::optional<bool> encrypted_links;  ///< the same over encrypted NVLink
+  std::optional<bool> confidential;     ///< Confidential computing.
+  std::optional<bool> developer_mode;   ///< In this mode, confidential computing protects nothing.
+  std::optional<bool> protected_pcie;   ///< Several GPUs in one confidential machine.
+  std::optional<bool> encrypted_links;  ///< The same over encrypted NVLink.
 };
 
-/// Where in a rack it stands.
+/// The GPU's position in its rack.
 struct Place {
-  std::string chassis;  ///< its serial number
+  std::string chassis;  ///< The serial number of the chassis.
   unsigned slot = 0;
   unsigned tray = 0;
   unsigned host = 0;
@@ -47,12 +46,12 @@ struct Place {
 
 struct Inventory {
   std::string board_serial;
-  std::string board_part;  ///< part number
+  std::string board_part;  ///< The board's part number.
   std::vector<Firmware> firmware;
   std::vector<Link> links;
   std::optional<LinkDomain> domain;
   std::optional<Place> place;
-  std::optional<bool> partitioned;  ///< into MIG instances
+  std::optional<bool> partitioned;  ///< Whether it is divided into MIG instances.
   Protection protection;
 };
 

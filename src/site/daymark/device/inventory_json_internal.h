@@ -1,4 +1,4 @@
-// An inventory as JSON, for every command that prints one.
+// Formats a GPU's inventory as JSON, for every command that prints one.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -7,8 +7,9 @@
 
 namespace daymark::device::internal {
 
-/// {"board_serial", "board_part", "firmware", "links", "domain", "place", "partitioned"}, null
-/// where the driver says nothing. Without its protection, which is the host's.
+/// Returns {"board_serial", "board_part", "firmware", "links", "domain", "place", "partitioned"},
+/// with null for values that the driver does not report. It omits the protection settings, which
+/// belong to the host.
 [[nodiscard]] nlohmann::ordered_json to_json(const Inventory& inventory);
 
 /// {"confidential", "developer_mode", "protected_pcie", "encrypted_links"}.

@@ -16,11 +16,11 @@
 
 namespace daymark::device::internal {
 
-// What the drivers that ask a vendor's library share.
+// The base class of all drivers that call a vendor's library.
 
 struct LibraryNames {
-  std::string_view vendor;   ///< name of the driver
-  std::string_view library;  ///< as people call it, in messages
+  std::string_view vendor;   ///< The name of the driver.
+  std::string_view library;  ///< The library's name in messages.
 };
 
 class LibraryDriver : public Driver {
@@ -34,12 +34,12 @@ class LibraryDriver : public Driver {
   /// Errors: errc::device_number.
   [[nodiscard]] Outcome<void> check(unsigned chip) const;
 
-  /// Names the chip and what the library answered.
+  /// Returns an error that names the GPU and the library's error code.
   [[nodiscard]] std::unexpected<Failure> refused(Errc error, unsigned chip, int code) const;
 
   [[nodiscard]] TickMillis now() { return clock_.tick(); }
 
-  /// A sample of the chip as of `now`, without values.
+  /// Returns a sample of the GPU that has the time `now` and no values.
   [[nodiscard]] usage::Sample begin_sample(unsigned chip, TickMillis now) const;
 
  private:

@@ -27,10 +27,8 @@ namespace daymark::device::internal {
 
 namespace {
 
-// How busy the tensor pipes of an NVIDIA GPU were, by NVML's GPU performance monitoring (Hopper and
-// newer).
-
-/// The library must outlive it. One thread at a time.
+/// Measures the activity of a GPU's tensor pipes with NVML's performance monitoring (Hopper and
+/// newer). The library must outlive it. Not thread-safe.
 class TensorActivity {
  public:
   TensorActivity(const NvmlLibrary& library, NvmlDevice device);
@@ -40,8 +38,9 @@ class TensorActivity {
   TensorActivity(TensorActivity&&) = delete;
   TensorActivity& operator=(TensorActivity&&) = delete;
 
-  /// Share of the time since the last call, 0 to 1; none at first, where the GPU offers none, and
-  /// within a tenth of a second, which is too short to measure.
+  /// Returns the active fraction of the time since the last call. Returns nothing at the first
+  /// call, if the GPU does not support it, or after less than 100 ms, which is too short to
+  /// measure.
   [[nodiscard]] std::optional<double> read(TickMillis now);
 
  private:
@@ -49,7 +48,7 @@ class TensorActivity {
 
   const NvmlLibrary& library_;
   NvmlDevice device_;
-  std::array<void*, 2> samples_{};  ///< the older one first
+  std::array<void*, 2> samples_{};  ///< The older one comes first.
   std::optional<TickMillis> taken_;
   bool offered_ = false;
 };
@@ -80,7 +79,7 @@ std::optional<double> TensorActivity::read(TickMillis now) {
   const bool is_first = !std::exchange(taken_, now);
   std::swap(samples_[0], samples_[1]);
   if (is_first) return std::nullopt;
-  // After the exchange the newer sample stands first.
+  // After the swap, the newer sample comes first.
   nvml::GpmMetrics query{nvml::gpm_metrics_version, 1, samples_[1], samples_[0], {}};
   query.metrics[0].id = nvml::gpm_any_tensor;
   const int code = library_.call("nvmlGpmMetricsGet", static_cast<void*>(&query));
@@ -135,7 +134,7 @@ void read_memory(NvmlReading& reading, Condition& out) {
   }
 }
 
-/// Share of time in which an engine for video worked.
+/// Returns the fraction of the time in which a video encoder or decoder was active.
 std::optional<double> engine_busy(NvmlReading& reading, FunctionName engine) {
   unsigned percent = 0;
   unsigned period_us = 0;
@@ -144,7 +143,8 @@ std::optional<double> engine_busy(NvmlReading& reading, FunctionName engine) {
   return percent / 100.0;
 }
 
-/// What the device has no value for is absent. Ask `reading` afterwards whether it is lost.
+/// Reads the GPU's health metrics. Values that it does not report are absent. Check reading.lost()
+/// afterwards.
 Condition read_condition(NvmlReading& reading) {
   Condition out;
   out.celsius = reading.get<unsigned>("nvmlDeviceGetTemperature", nvml::sensor_gpu);
@@ -158,19 +158,19 @@ Condition read_condition(NvmlReading& reading) {
   return out;
 }
 
-/// Linux has no process with a number above it. Drivers 535.43 to 535.86 write records longer than
-/// they declare, and what then stands in a number's place is mostly none.
+/// The largest process ID in Linux. Drivers 535.43 to 535.86 write longer records than they
+/// declare, so the value at an ID's offset may be garbage, which is usually larger than this.
 constexpr unsigned pid_max = 1U << 22U;
-/// Room a record, whatever the driver writes.
+/// The bytes reserved for each record, which is enough for every driver.
 constexpr std::size_t room = 32;
 
-/// A list of processes and the length of its records, which begin with the process's number.
+/// A function that lists processes, and the size of its records, which begin with the process ID.
 struct ProcessList {
   FunctionName name;
   std::size_t record;
 };
 
-/// The newest function first: a driver has those up to its own age.
+/// The versions of one function, newest first. An older driver lacks the newer ones.
 using Ages = std::array<ProcessList, 3>;
 
 constexpr std::array<Ages, 3> lists{
@@ -192,7 +192,7 @@ void add_numbers(std::span<const std::byte> records, std::size_t record, std::ve
   }
 }
 
-/// Processes start between two calls: room is made until all fit.
+/// Processes may start between two calls, so the buffer grows until all of them fit.
 int read_list(NvmlReading& reading, const ProcessList& list, std::vector<int>& out) {
   constexpr unsigned most = 1U << 16U;
   std::vector<std::byte> records;
@@ -219,8 +219,8 @@ int read_newest(NvmlReading& reading, const Ages& ages, std::vector<int>& out) {
   return code;
 }
 
-/// Their numbers as the host counts them, each once, ascending. The error is NVML's code, where no
-/// list could be had.
+/// Returns the host's IDs of the compute, graphics and MPS processes, sorted and without
+/// duplicates. The error is NVML's code if no list could be read.
 std::expected<std::vector<int>, int> read_processes(NvmlReading& reading) {
   std::vector<int> out;
   bool answered = false;
@@ -237,7 +237,7 @@ std::expected<std::vector<int>, int> read_processes(NvmlReading& reading) {
   return out;
 }
 
-/// Leaves out an instance whose size or processes NVML does not tell.
+/// Leaves out an instance whose size or processes NVML does not report.
 std::vector<MigInstance> read_mig_instances(const NvmlLibrary& library, NvmlReading& reading) {
   constexpr unsigned instances_max = 64;
   std::vector<MigInstance> out;
@@ -255,7 +255,8 @@ std::vector<MigInstance> read_mig_instances(const NvmlLibrary& library, NvmlRead
   return out;
 }
 
-/// The error is NVML's code: not_supported outside confidential mode.
+/// Reads the GPU's signed report and its certificates. The error is NVML's code, which is
+/// not_supported outside confidential mode.
 std::expected<Attestation, int> read_attestation(NvmlReading& reading, const ByteArray<32>& nonce) {
   const auto signed_report = std::make_unique<nvml::AttestationReport>();
   signed_report->nonce = nonce;
@@ -288,7 +289,7 @@ using internal::NvmlReading;
 constexpr internal::LibraryNames nvidia_names{"nvidia", "NVML"};
 
 void read_counters(NvmlReading& reading, usage::Sample& out) {
-  constexpr unsigned milliwatts_max = 10'000'000;  // more is a mark for "no value"
+  constexpr unsigned milliwatts_max = 10'000'000;  // Larger values mean "no value".
   const auto power = reading.get<unsigned>("nvmlDeviceGetPowerUsage");
   if (power && *power < milliwatts_max) out.watts = *power / 1000.0;
   const auto energy = reading.get<unsigned long long>("nvmlDeviceGetTotalEnergyConsumption");
@@ -409,7 +410,7 @@ class NvidiaDriver final : public internal::LibraryDriver {
   }
 
   NvmlLibrary library_;
-  std::vector<Chip> chips_;  // destroyed before the library
+  std::vector<Chip> chips_;  // It is destroyed before the library.
 };
 
 }  // namespace

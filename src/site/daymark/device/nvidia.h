@@ -1,4 +1,4 @@
-// NVIDIA's GPUs through the driver's own library.
+// The driver for NVIDIA GPUs, which calls NVML.
 #pragma once
 
 #include <memory>

@@ -39,7 +39,7 @@ std::vector<Link> read_links(NvmlReading& reading) {
   return out;
 }
 
-/// GPUs that are linked within one host alone have a fabric without a name.
+/// GPUs that are linked only within one host report a cluster ID of zero.
 std::optional<LinkDomain> read_domain(NvmlReading& reading) {
   const auto fabric = reading.get_versioned<nvml::FabricInfo>("nvmlDeviceGetGpuFabricInfoV",
                                                               {nvml::fabric_v3, nvml::fabric_v2});

@@ -1,4 +1,4 @@
-// What NVIDIA's GPUs of this host are made of, linked to and protected by, as NVML says.
+// Reads the components, links and protection settings of NVIDIA GPUs from NVML.
 #pragma once
 
 #include <expected>
@@ -8,11 +8,11 @@
 
 namespace daymark::device {
 
-/// The error is NVML's code, where the device is lost.
+/// The error is NVML's code if the GPU is lost.
 [[nodiscard]] std::expected<Inventory, int> read_inventory(const NvmlLibrary& library,
                                                            NvmlDevice device);
 
-/// Of the whole host. What the library is too old to say is absent.
+/// Reads the settings of the whole host. Those that an older library lacks are absent.
 [[nodiscard]] Protection read_protection(const NvmlLibrary& library);
 
 }  // namespace daymark::device

@@ -24,23 +24,23 @@ inline constexpr int library_not_found = 12;
 inline constexpr int function_not_found = 13;
 inline constexpr int gpu_is_lost = 15;
 inline constexpr int reset_required = 16;
-inline constexpr int operating_system = 17;  ///< a cgroup blocks the device
-inline constexpr int version_mismatch = 18;  ///< between the library and the kernel module
-inline constexpr int struct_mismatch = 25;   ///< the library knows no such version of a struct
-inline constexpr int unknown = 999;          ///< among others after the driver was loaded anew
+inline constexpr int operating_system = 17;  ///< A cgroup blocks the device.
+inline constexpr int version_mismatch = 18;  ///< The library and the kernel module differ.
+inline constexpr int struct_mismatch = 25;   ///< The library does not know a struct's version.
+inline constexpr int unknown = 999;          ///< For example after a reload of the driver.
 }  // namespace nvml_code
 
 /// Explains an error code from NVML's initialisation, and suggests a remedy.
 [[nodiscard]] std::string explain_nvml_code(int code);
 
-/// nvmlDevice_t; its meaning ends with the library.
+/// An nvmlDevice_t, which is valid until the library shuts down.
 using NvmlDevice = void*;
 
-/// What a device says of itself. A text that it does not give is empty.
+/// A GPU's identifiers. Those that it does not report are empty.
 struct NvmlIdentity {
   std::string name;
   std::string uuid;
-  std::string serial;  ///< of the board: two chips of one board may share it
+  std::string serial;  ///< That of the board, which two GPUs may share.
   std::string vbios;
   std::string pci;
   std::string pci_id = {};  ///< such as "10de:2330"
@@ -49,16 +49,16 @@ struct NvmlIdentity {
 /// The initialised library, which is shut down with the object. It is thread-safe, as NVML is.
 class NvmlLibrary {
  public:
-  /// `name` as for dlopen. The error is NVML's code; library_not_found where there is none.
+  /// `name` is as for dlopen. The error is NVML's code, or library_not_found.
   [[nodiscard]] static std::expected<NvmlLibrary, int> open(const std::string& name);
 
-  /// The answer of the function `name`; function_not_found where the library is older than it.
+  /// Returns the status of the function `name`, or function_not_found if the library lacks it.
   template <class... Arguments>
   [[nodiscard]] int call(FunctionName name, Arguments... arguments) const {
     return library_.call(name, arguments...).value_or(nvml_code::function_not_found);
   }
 
-  /// A text that the device gives by the function `name`; empty where it gives none.
+  /// Returns the string that the function `name` reports for the GPU, or an empty one if it fails.
   [[nodiscard]] std::string text(FunctionName name, NvmlDevice device) const;
 
   [[nodiscard]] std::string driver_version() const;

@@ -7,7 +7,7 @@
 
 namespace daymark::device::internal {
 
-/// Whether no handle of the library works any more after this answer.
+/// Whether this error code means that none of the library's handles works any more.
 [[nodiscard]] constexpr bool is_lost(int code) {
   switch (code) {
     case nvml_code::uninitialized:
@@ -24,12 +24,12 @@ namespace daymark::device::internal {
   return code == nvml_code::no_permission || code == nvml_code::operating_system;
 }
 
-/// Asks one device and keeps the answer by which it is lost. The library must outlive it.
+/// Queries one GPU, and remembers any error that shows it to be lost. The library must outlive it.
 class NvmlReading {
  public:
   NvmlReading(const NvmlLibrary& library, NvmlDevice device) : library_(library), device_(device) {}
 
-  /// The answer of the function `name`, asked about this device.
+  /// Calls the function `name` for this GPU, and returns its status.
   template <class... Arguments>
   [[nodiscard]] int call(FunctionName name, Arguments... arguments) {
     const int code = library_.call(name, device_, arguments...);
@@ -39,15 +39,15 @@ class NvmlReading {
     return code;
   }
 
-  /// What the function `name` writes behind its last argument; none where it answers by a code.
+  /// Returns the value that the function writes through its last argument, or nothing if it fails.
   template <class Value, class... Which>
   [[nodiscard]] std::optional<Value> get(FunctionName name, Which... which) {
     Value out{};
     return call(name, which..., &out) == nvml_code::success ? std::optional(out) : std::nullopt;
   }
 
-  /// The same for a struct that begins with its version: the first of `versions` that the library
-  /// knows, the newest first. Older ones must be beginnings of `Value`.
+  /// Like get, for a struct that begins with its version. It uses the first of `versions` that the
+  /// library knows, so list the newest first. Older versions must be prefixes of `Value`.
   template <class Value>
   [[nodiscard]] std::optional<Value> get_versioned(FunctionName name,
                                                    std::initializer_list<unsigned> versions) {
@@ -61,8 +61,8 @@ class NvmlReading {
     return std::nullopt;
   }
 
-  /// NVML's code, where an answer said that the device is lost. An unknown error says so only where
-  /// nothing else was answered.
+  /// NVML's code, if a call showed that the GPU is lost. An unknown error counts only if no call
+  /// has succeeded.
   [[nodiscard]] std::optional<int> lost() const {
     return lost_ == nvml_code::unknown && answered_ ? std::nullopt : lost_;
   }

@@ -28,8 +28,8 @@ class FunctionName {
 /// and no lock is held while a function of the library runs.
 class RuntimeLibrary {
  public:
-  /// `name` as for dlopen; `last`, if any, is called before the library is closed. None where there
-  /// is no such library.
+  /// `name` is as for dlopen. The function `last`, if given, is called before the library is
+  /// closed. Returns nothing if the library cannot be loaded.
   [[nodiscard]] static std::optional<RuntimeLibrary> open(const std::string& name,
                                                           FunctionName last = nullptr);
 

@@ -31,9 +31,8 @@ namespace daymark::device {
 
 namespace {
 
-// P-384 keys and certificates, as devices' makers issue them, for the simulated maker.
-//
-// Where OpenSSL fails, keys are null and texts empty, which no verifier takes.
+// The P-384 keys and certificates of the simulated maker. If OpenSSL fails, keys are null and
+// strings are empty, which no verifier accepts.
 
 struct SimulatedKeyFree {
   void operator()(EVP_PKEY* key) const { ::EVP_PKEY_free(key); }
@@ -44,7 +43,7 @@ using SimulatedSecret = ByteArray<32>;
 
 enum class CertificateRole : unsigned char {
   authority,
-  report_key,  ///< names the firmware that holds the key
+  report_key,  ///< Its certificate names the firmware that holds the key.
 };
 
 struct CertificateTerms {
@@ -88,8 +87,8 @@ constexpr std::time_t valid_until = 4'000'000'000;
 constexpr std::size_t coordinate = 48;
 constexpr std::size_t point_size = 1 + 2 * coordinate;
 
-/// From 1 to the order less one. The hash has 128 bits more than the order, so that none is
-/// likelier than another.
+/// Returns a number from 1 to the group order minus one. The hash has 128 bits more than the order,
+/// so that the bias is negligible.
 OpenSslOwner<BIGNUM> scalar_of(const SimulatedSecret& secret, std::string_view name,
                                const EC_GROUP* group) {
   std::array<Byte, 64> hash{};
@@ -148,7 +147,7 @@ std::string pem_of(X509* certificate) {
   return out;
 }
 
-/// The one key that this secret gives to this name.
+/// Derives a key deterministically from the secret and the name.
 SimulatedKey derive_key(const SimulatedSecret& secret, std::string_view name) {
   const OpenSslOwner<EC_GROUP> group(::EC_GROUP_new_by_curve_name(NID_secp384r1));
   const OpenSslOwner<BN_CTX> scratch(::BN_CTX_new());
@@ -163,7 +162,7 @@ SimulatedKey derive_key(const SimulatedSecret& secret, std::string_view name) {
   return made ? key_of(scalar.get(), bytes) : nullptr;
 }
 
-/// PEM. Valid from September 2020 until October 2096.
+/// Returns a certificate in PEM, which is valid from September 2020 until October 2096.
 std::string certify(const CertificateTerms& terms, EVP_PKEY* key, EVP_PKEY* issuer) {
   const OpenSslOwner<X509> out(::X509_new());
   if (!out || key == nullptr || issuer == nullptr) return {};
@@ -184,7 +183,7 @@ std::string certify(const CertificateTerms& terms, EVP_PKEY* key, EVP_PKEY* issu
   return ::X509_sign(out.get(), issuer, ::EVP_sha384()) > 0 ? pem_of(out.get()) : std::string{};
 }
 
-/// ECDSA with SHA-384: r then s, 48 bytes each.
+/// Signs with ECDSA and SHA-384, and returns r followed by s, of 48 bytes each.
 std::vector<Byte> sign_p384(EVP_PKEY* key, ByteView message) {
   std::array<Byte, 128> der{};
   std::size_t size = der.size();
@@ -202,7 +201,7 @@ std::vector<Byte> sign_p384(EVP_PKEY* key, ByteView message) {
   return out;
 }
 
-/// Digest of the firmware that every simulated device runs.
+/// The digest of the firmware that every simulated device runs.
 ByteArray<48> simulated_firmware() {
   constexpr std::string_view name = "daymark simulated firmware";
   ByteArray<48> out{};
@@ -215,13 +214,13 @@ constexpr Byte digest_size = 48;
 constexpr Byte value_head = 3;
 constexpr Byte block_head = 4;
 
-/// Types of the opaque fields.
+/// The type numbers of the report's opaque fields.
 constexpr Byte driver_field = 3;
 constexpr Byte vbios_field = 6;
 constexpr Byte firmware_field = 20;
 
 constexpr std::string_view driver_version{"570.86.15\0", 10};
-/// 96.00.88.00.11, least significant byte first but for the last part.
+/// Version 96.00.88.00.11. The first four parts are little-endian.
 constexpr ByteArray<8> vbios_version{0x00, 0x88, 0x00, 0x96, 0x11, 0, 0, 0};
 
 void put_bytes(std::vector<Byte>& out, ByteView bytes) {
@@ -233,7 +232,7 @@ void put_little_endian(std::vector<Byte>& out, std::size_t value, int bytes) {
     out.push_back(static_cast<Byte>(value >> (8 * i)));
 }
 
-/// Digests that all devices share: they run the same firmware.
+/// All devices have the same measurements, because they run the same firmware.
 void put_measurement(std::vector<Byte>& out, Byte index) {
   put_bytes(out, ByteArray<7>{index, 1, value_head + digest_size, 0, 1, digest_size, 0});
   out.insert(out.end(), digest_size, static_cast<Byte>(index * 3));
@@ -245,8 +244,9 @@ void put_field(std::vector<Byte>& out, Byte type, ByteView value) {
   put_bytes(out, value);
 }
 
-/// An SPDM 1.1 request that carries `nonce`, and the response of a Hopper GPU in confidential mode
-/// (evidence/nvidia/spdm_report.h): 64 measurements, driver, VBIOS, firmware.
+/// Returns a report without its signature: an SPDM 1.1 request with `nonce`, and the response of a
+/// Hopper GPU in confidential mode (evidence/nvidia/spdm_report.h). That has 64 measurements and
+/// the driver, VBIOS and firmware fields.
 std::vector<Byte> simulated_report(const ByteArray<32>& nonce) {
   std::vector<Byte> out{0x11, 0xE0, 0x01, 0xFF};
   put_bytes(out, nonce);
@@ -327,7 +327,7 @@ struct SimulatedMaker::Parts {
   SimulatedSecret secret{};
   SimulatedKey provisioner;
   std::string root;
-  std::string issuers;  ///< provisioner, architecture, root
+  std::string issuers;  ///< The certificates of the provisioner, the architecture and the root.
 
   Parts(const SimulatedSecret& known, std::string certificates)
       : secret(known),
@@ -365,7 +365,7 @@ Outcome<SimulatedMaker> SimulatedMaker::open(const std::string& file) {
     const SimulatedMaker fresh = create();
     const auto written = write_new_file(
         file, bytes_of(print_maker(fresh.parts_->secret, fresh.parts_->issuers)), FileMode::secret);
-    // Another process may have been quicker: its maker is the one.
+    // If another process has just created the file, we use its maker.
     if (!written && written.error().error.code != errc::file_exists) {
       return std::unexpected(written.error());
     }

@@ -1,7 +1,6 @@
-// A maker of accelerators that exists only in rehearsals: certifies devices under a root of its own
-// and signs their reports in NVIDIA's form, so that every part behind the root is the real one.
-//
-// Nobody but a judge who was given this root takes such a report for genuine.
+// A simulated GPU maker. It certifies devices under its own root and signs their reports in
+// NVIDIA's format, so that they pass through the real verifier. A verifier accepts such a report
+// only if it was given this root.
 #pragma once
 
 #include <memory>
@@ -18,10 +17,10 @@ namespace daymark::device {
 /// One certified device. Copies share its key.
 class SimulatedDevice {
  public:
-  /// A report in the form of evidence/nvidia/spdm_report.h that answers `nonce`.
+  /// Returns a signed report for `nonce`, in the format of evidence/nvidia/spdm_report.h.
   [[nodiscard]] std::vector<Byte> sign_report(const ByteArray<32>& nonce) const;
 
-  /// PEM, leaf first, up to the maker's root.
+  /// The certificates in PEM, from the leaf up to the maker's root.
   [[nodiscard]] const std::string& chain() const;
 
  private:
@@ -33,23 +32,24 @@ class SimulatedDevice {
   std::shared_ptr<const Parts> parts_;
 };
 
-/// Safe from several threads once made.
+/// Thread-safe.
 class SimulatedMaker {
  public:
-  /// Draws new keys.
+  /// Generates new keys.
   [[nodiscard]] static SimulatedMaker create();
-  /// Takes all keys from `secret`; certificates are signed anew, so the root is another one.
+  /// Derives all keys from `secret`. The certificates are signed again, so the root certificate
+  /// differs each time.
   [[nodiscard]] static SimulatedMaker create(const ByteArray<32>& secret);
-  /// The maker kept in a file, which is made (0600) where there is none: processes that name the
-  /// same file share a root. The root stands beside it in FILE.root.pem, for judges.
-  /// Errors: errc::device_maker, errc::secret_exposed, errc::file_*.
+  /// Loads the maker from a file, which is created with mode 0600 if it does not exist. Processes
+  /// that use the same file share a root, which is written to FILE.root.pem for verifiers. Errors:
+  /// errc::device_maker, errc::secret_exposed, errc::file_*.
   [[nodiscard]] static Outcome<SimulatedMaker> open(const std::string& file);
 
-  /// PEM.
+  /// The root certificate in PEM.
   [[nodiscard]] const std::string& root() const;
 
-  /// The device with this name, any text: always the same one, with the same key. Takes some
-  /// milliseconds.
+  /// Returns the device with this name, which can be any text. The same name always gives the same
+  /// key. It takes a few milliseconds.
   [[nodiscard]] SimulatedDevice device(std::string_view name) const;
 
  private:

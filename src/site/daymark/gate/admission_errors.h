@@ -1,4 +1,4 @@
-// The error constants of admission.
+// Error constants for the checks before a job or a Kubernetes workload starts.
 #pragma once
 
 #include "daymark/base/error.h"

@@ -1,4 +1,5 @@
-// A job that runs only while every one of its GPUs permits it.
+// A job that runs only while every one of its GPUs permits it. A GpuPermit requests and renews the
+// permit on one GPU, and the GatedJob stops the job when any of them ends.
 #pragma once
 
 #include <atomic>
@@ -13,8 +14,6 @@
 #include "daymark/gate/gate.h"
 
 namespace daymark::gate {
-
-// The permit of one job on one GPU.
 
 /// Something that the GPU must approve: a program, an interpreter, or the model that it serves.
 struct PermitSubject {

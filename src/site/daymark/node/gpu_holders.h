@@ -59,8 +59,7 @@ class JobEnds {
   std::map<std::string, Job> jobs_;
 };
 
-// The running pods to which the kubelet has assigned devices, whether or not they use them.
-
+/// Lists the running pods to which the kubelet has assigned devices, whether or not they use them.
 /// Not thread-safe.
 class PodAssignments {
  public:

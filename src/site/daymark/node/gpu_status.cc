@@ -15,7 +15,7 @@ namespace daymark::node {
 
 namespace {
 
-/// An error that this version does not know, from an agent of another, keeps its text.
+/// An agent of another version may report an error that we don't know. Its text is then kept.
 agent::Problem reported_problem(const nlohmann::json& item) {
   const auto table = error_table();
   const auto known = std::ranges::find(table, text_field(item, "name"), &ErrorEntry::name);

@@ -1,4 +1,6 @@
-// Keeps the summaries of one GPU up to date, and gets each of them to the authority.
+// Sends the usage summaries of a machine's GPUs to the authority, while the fleet's owner has
+// turned that on (CollectionSetting). SummaryFiles keeps one GPU's summaries up to date, a
+// SummarySender delivers them, and UsageUpload runs the senders of all GPUs.
 #pragma once
 
 #include <functional>
@@ -67,7 +69,7 @@ class SummaryFiles {
   SummarySources sources_;
 };
 
-/// What the sender is told after each of the agent's rounds.
+/// The input to the sender after each of the agent's rounds.
 struct SenderRound {
   ChipId chip;
   UnixMillis now;
@@ -124,10 +126,7 @@ class SummarySender {
   bool is_closed_ = false;
 };
 
-// Sends the usage summaries of all GPUs of a machine, while the fleet's owner has turned that on.
-
-// This machine's copy of the owner's setting for the collection of usage (billing/collection.h).
-
+/// This machine's copy of the owner's setting for the collection of usage (billing/collection.h).
 /// Not thread-safe.
 class CollectionSetting {
  public:

@@ -82,8 +82,6 @@ class Queue {
   std::map<std::string, Handle> kernels_;
 };
 
-// One GPU's part of a compute challenge, on an OpenCL device.
-
 /// Returns the text of kernels.cl.
 [[nodiscard]] const char* kernel_source();
 

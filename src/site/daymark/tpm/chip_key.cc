@@ -23,7 +23,7 @@ Outcome<SealedSecrets> unseal_secrets(Tpm& tpm, const Sealed& sealed, const std:
 
 struct OpenedFile {
   SealedSecrets secrets;
-  bool unbound = false;  ///< sealed to an empty selection, as a TPM without the bank does
+  bool unbound = false;  ///< Sealed to no PCRs, which a TPM without the bank does.
 };
 
 Outcome<OpenedFile> open_file(Tpm& tpm, const Sealed& sealed, const std::string& path) {
@@ -42,7 +42,8 @@ Outcome<OpenedFile> open_file(Tpm& tpm, const Sealed& sealed, const std::string&
                     secrets.error().detail + ")");
 }
 
-/// Whether a boot has come since the grace was given; a spare never waits for one.
+/// Whether the machine has booted since the grace was granted. A spare file does not wait for a
+/// boot.
 Outcome<bool> is_grace_used(Tpm& tpm, const std::optional<SealGrace>& grace) {
   if (!grace) return false;
   DAYMARK_TRY(const std::uint32_t now, tpm.resets());

@@ -1,4 +1,4 @@
-// The error constants of tpm.
+// Error constants for the TPM.
 #pragma once
 
 #include "daymark/base/error.h"

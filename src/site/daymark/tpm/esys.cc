@@ -7,7 +7,7 @@ namespace {
 
 constexpr TPM2_HANDLE persistent_endorsement = 0x81010001;
 
-/// What all of our keys have in common.
+/// Returns the part of the template that all our keys share.
 TPM2B_PUBLIC shape(TPMI_ALG_PUBLIC type, TPMA_OBJECT attributes) {
   TPM2B_PUBLIC out{};
   out.publicArea.type = type;
@@ -78,7 +78,7 @@ Outcome<HeldKey> make_primary(ESYS_CONTEXT* context, ESYS_TR hierarchy, const TP
   return held_key(context, handle, made->publicArea, Keeps::transient);
 }
 
-/// The maker's endorsement key where it is kept ready; making it takes a TPM seconds.
+/// Returns the persistent endorsement key, if there is one. Deriving it takes a TPM seconds.
 std::optional<HeldKey> persistent_key(ESYS_CONTEXT* context) {
   ESYS_TR handle = ESYS_TR_NONE;
   if (tss().Esys_TR_FromTPMPublic(context, persistent_endorsement, ESYS_TR_NONE, ESYS_TR_NONE,

@@ -1,4 +1,4 @@
-// Owners for what ESAPI hands out, and the shapes of keys. Internal to tpm.
+// RAII wrappers for ESAPI's handles and buffers, and the templates of our keys.
 #pragma once
 
 #include <memory>
@@ -19,15 +19,15 @@ struct EsysFree {
 template <class T>
 using Owned = std::unique_ptr<T, EsysFree>;
 
-/// errc::tpm_refused with `command` and what the TPM's answer means.
+/// Converts a failed response code to errc::tpm_refused, with `command` and the code's meaning.
 [[nodiscard]] Outcome<void> accepted(TSS2_RC answer, const char* command);
 
 enum class Keeps : std::uint8_t {
-  transient,  ///< in one of the TPM's few places: flushed
-  permanent,  ///< in NV or persistent: only the name here is given up
+  transient,  ///< It occupies one of the TPM's few slots, and is flushed.
+  permanent,  ///< It is in NV or persistent, so only our handle is closed.
 };
 
-/// An object or session in use.
+/// Owns the handle of a loaded object or session.
 class Held {
  public:
   Held(ESYS_CONTEXT* context, ESYS_TR handle, Keeps keeps)
@@ -53,7 +53,7 @@ class Held {
 
   [[nodiscard]] ESYS_TR handle() const { return handle_; }
 
-  /// The TPM has removed it itself.
+  /// Call this if the TPM has already removed the object.
   void forget() { handle_ = ESYS_TR_NONE; }
 
  private:
@@ -62,7 +62,7 @@ class Held {
   Keeps keeps_;
 };
 
-/// A key in use with its TPMT_PUBLIC.
+/// A loaded key and its TPMT_PUBLIC.
 struct HeldKey {
   Held object;
   std::vector<Byte> public_area;
@@ -71,19 +71,19 @@ struct HeldKey {
 [[nodiscard]] HeldKey held_key(ESYS_CONTEXT* context, ESYS_TR handle, const TPMT_PUBLIC& area,
                                Keeps keeps);
 
-// Primary keys (tpm.h says of which kinds), and the storage key that seals.
+// These load the primary keys that tpm.h describes, and the storage key for sealing.
 [[nodiscard]] Outcome<HeldKey> load_endorsement(ESYS_CONTEXT* context);
 [[nodiscard]] Outcome<HeldKey> load_attestation(ESYS_CONTEXT* context, AttestationTemplate shape);
 [[nodiscard]] Outcome<HeldKey> load_storage(ESYS_CONTEXT* context);
 
-/// An HMAC or policy session; with `salt` (a decryption key) first parameters travel encrypted both
-/// ways where a command has them.
+/// Starts an HMAC or policy session. If `salt` is a decryption key, the first parameter of each
+/// command and response is encrypted.
 [[nodiscard]] Outcome<Held> start_session(ESYS_CONTEXT* context, TPM2_SE kind,
                                           std::optional<ESYS_TR> salt);
 
 [[nodiscard]] TPML_PCR_SELECTION selection_of(evidence::PcrMask pcrs);
 
-/// Truncated to the buffer of a TPM2B.
+/// The bytes are truncated to fit the buffer of the TPM2B.
 template <class Sized>
 [[nodiscard]] Sized sized_of(ByteView bytes) {
   Sized out{};

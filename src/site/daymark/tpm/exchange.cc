@@ -22,7 +22,7 @@ Bytes own_copy(ByteView bytes) {
   return {bytes.begin(), bytes.end()};
 }
 
-/// The number of a request of version 1; none where it has no such form.
+/// Returns the operation of a version 1 request, or nothing if it has another form.
 std::optional<std::uint64_t> peek_op(Reader& in) {
   const auto items = in.enter_array(3);
   const auto version = items ? in.read_unsigned() : Result<std::uint64_t>(0);
@@ -91,7 +91,7 @@ Outcome<Bytes> answer_request(const TpmRequest& request, Port& port, const Attes
   return evidence::print_tpm_attested(bound);
 }
 
-/// The one byte string of a response.
+/// Sends the request, and returns the byte string in the response.
 Outcome<Bytes> ask(const governor::Transport& transport, const TpmRequest& request) {
   DAYMARK_TRY(const Bytes response, transport(print_tpm_request(request)));
   Reader in(response);
@@ -101,7 +101,7 @@ Outcome<Bytes> ask(const governor::Transport& transport, const TpmRequest& reque
   return own_copy(result);
 }
 
-/// A governor that knows no such request refuses it as the core does.
+/// An older governor, which does not know this request, refuses it as the core does.
 Outcome<Bytes> ask_reseal(const governor::Transport& transport, bool spare) {
   auto out = ask(transport, {TpmOp::reseal, {}, {}, spare});
   const bool unknown = !out && out.error().error.code == errc::gov_operation;
@@ -131,7 +131,7 @@ std::optional<Result<TpmRequest>> parse_tpm_request(ByteView request) {
                     *op <= static_cast<std::uint64_t>(TpmOp::reseal);
   if (!ours) return std::nullopt;
   const auto known = static_cast<TpmOp>(*op);
-  // The head of the array says how many items follow; identify alone has no argument.
+  // The array's header gives the number of items. Only identify has no argument.
   Reader again(request);
   const std::size_t items = known == TpmOp::identify ? 2 : 3;
   if (!again.enter_array_of(items)) return fail(errc::gov_message);

@@ -1,5 +1,5 @@
-// Patience with a TPM that spares its NV: TPM_RC_NV_RATE says that nothing was done, and asks for
-// another try (TPM 2.0 Library, part 2 §6.6.3). Internal to tpm.
+// Retries commands while the TPM limits the rate of NV writes. TPM_RC_NV_RATE means that the
+// command had no effect and should be repeated (TPM 2.0 Library, part 2 §6.6.3).
 #pragma once
 
 #include <chrono>
@@ -9,15 +9,15 @@
 
 namespace daymark::tpm::internal {
 
-/// Pauses of 25 ms, 50 ms and so on: 6.4 s in all.
+/// The pauses are 25 ms, 50 ms and so on, and 6.4 s in total.
 inline constexpr int nv_rate_repeats = 8;
 
-/// The TPM's own code, without the layer that a resource manager adds.
+/// Ignores the layer bits that a resource manager adds to the TPM's code.
 [[nodiscard]] inline bool is_nv_rate(TSS2_RC answer) {
   return (answer & 0xFFFFU) == TPM2_RC_NV_RATE;
 }
 
-/// The answer of `command`, called again after growing pauses while the TPM asks for it.
+/// Returns the response code of `command`, which is retried with growing pauses.
 template <class Command, class Pause>
 [[nodiscard]] TSS2_RC repeat_at_nv_rate(Command command, Pause pause) {
   std::chrono::milliseconds wait{25};

@@ -15,8 +15,8 @@ std::string sealed_path(const PortOptions& options) {
   return options.folder + "/chip.tpm";
 }
 
-/// Defines the counter, then seals where it stands together with the key. What fails on the way
-/// leaves no counter behind that nobody could advance.
+/// Defines the counter, and then seals its starting value together with the key. After an error the
+/// counter is removed, because nobody could advance it.
 Outcome<ChipKey> make_chip_key(Tpm& tpm, const PortOptions& options, Random& random) {
   DAYMARK_CHECK(tpm.read_pcrs(sealed_pcrs));
   ChipKey out{{{random.draw<32>()}, 0}, options.index, AttestationTemplate::no_lockout};

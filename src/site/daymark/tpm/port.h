@@ -1,9 +1,9 @@
-// The TPM side of a governor that runs as a process: its key sealed, its counter in NV, its
-// attestations quoted. The core is the same as without; host only.
+// Connects a governor that runs on the host to a TPM, which seals its key, keeps its counter in NV
+// and quotes its attestations. The core is the same as without a TPM.
 //
-// TPMs of this class have no Ed25519: the chip's key signs in this process. It is drawn at the
-// first start, kept sealed to the TPM and to the boot state (PCR 7), and unsealed at every start;
-// while the governor runs it is in memory, where root can read it. docs/design/threat-model.md.
+// These TPMs have no Ed25519, so the GPU's key signs in this process. It is generated at the first
+// start, sealed to the TPM and the boot state (PCR 7), and unsealed at every start. While the
+// governor runs, the key is in memory, where root can read it (docs/design/threat-model.md).
 //
 //   FOLDER/chip.tpm   tpm/sealed_file.h: the key made at the first start, sealed again by
 //   chip_key.h
@@ -21,10 +21,11 @@
 
 namespace daymark::tpm {
 
-/// Where a new chip's counter is unless another index is named: in the range that TCG's registry of
-/// reserved handles (§2.2.2) gives to no company.
+/// The default NV index of a new GPU's counter. It is in the range that the TCG's registry of
+/// reserved handles (§2.2.2) assigns to no company.
 inline constexpr std::uint32_t default_counter_index = 0x0180DA00;
-/// What quotes cover: the firmware's and boot loader's measurements and the secure boot policy.
+/// The PCRs in a quote: the measurements of the firmware and boot loader, and the Secure Boot
+/// policy.
 inline constexpr evidence::PcrMask quoted_pcrs = 0xFF;
 
 struct PortOptions {
@@ -33,10 +34,10 @@ struct PortOptions {
   std::uint32_t index = default_counter_index;
 };
 
-/// Not safe from several threads.
+/// Not thread-safe.
 class Port {
  public:
-  /// Opens the TPM and unseals the key, or makes key and counter at the first start.
+  /// Opens the TPM and unseals the key, or creates the key and the counter at the first start.
   /// Errors: those of Tpm::open, define_counter and open_chip_key; errc::tpm_bank_missing.
   [[nodiscard]] static Outcome<Port> open(const PortOptions& options, Random& random);
 
@@ -48,23 +49,24 @@ class Port {
 
   [[nodiscard]] const crypto::SecretKey& chip() const { return key_.secrets.chip; }
 
-  /// Who this TPM is; asks the TPM.
+  /// Queries the TPM for its identity.
   [[nodiscard]] Outcome<evidence::TpmIdentity> identity();
 
-  /// The governor's counter: how far the NV counter has moved from its base.
+  /// Returns the governor's counter, which is the NV counter minus its base.
   [[nodiscard]] Outcome<std::uint64_t> counter();
   [[nodiscard]] Outcome<void> advance_counter();
 
-  /// Quote and certified counter about `attestation`.
+  /// Returns a quote and a certified counter value that both commit to `attestation`.
   [[nodiscard]] Outcome<evidence::TpmAttested> bind(std::vector<Byte> attestation);
 
   [[nodiscard]] Outcome<Digest> activate(const evidence::TpmCredential& credential);
 
-  /// Lets the key open in whatever state the machine boots in for grace_resets resets; the first
-  /// start in one of them binds it to that state. Errors: those of reseal_chip_key.
+  /// Lets the key be unsealed in any boot state for the next grace_resets resets. The first start
+  /// after such a boot seals it to the new state. Errors: those of reseal_chip_key.
   [[nodiscard]] Outcome<void> prepare_boot();
 
-  /// A sealed file for another place: in the folder it opens the key in any boot state of this TPM.
+  /// Returns a sealed file to store elsewhere. If it is copied into the governor's directory, it
+  /// opens the key in any boot state of this TPM.
   [[nodiscard]] Outcome<std::vector<Byte>> spare();
 
  private:
@@ -76,8 +78,9 @@ class Port {
   std::string path_;
 };
 
-/// Slots where `slots` keeps them, the counter in the TPM: a folder put back from an earlier day
-/// has numbers below it, and the journal refuses it. Both outlive this.
+/// Stores the slots in `slots` and the counter in the TPM. A directory that is restored from an
+/// earlier day has numbers below the counter, so the journal refuses it. Both arguments must
+/// outlive this object.
 class CountedStorage final : public governor::Storage {
  public:
   CountedStorage(governor::Storage& slots, Port& port) : slots_(slots), port_(port) {}

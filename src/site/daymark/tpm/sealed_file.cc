@@ -51,7 +51,7 @@ Result<SealedFile> read_sealed(cbor::Reader& in) {
   out.key.public_area.assign(shown.begin(), shown.end());
   out.key.private_area.assign(hidden.begin(), hidden.end());
   out.index = static_cast<std::uint32_t>(index);
-  // One file, one encoding.
+  // Each content has only one valid encoding, so version 1 must be used if it fits.
   return first || !fits_first_version(out) ? Result<SealedFile>(std::move(out))
                                            : fail(errc::tpm_sealed_malformed);
 }

@@ -1,11 +1,11 @@
-// The file in which a governor's key lies, sealed to a TPM: FOLDER/chip.tpm.
+// The format of chip.tpm, which contains a governor's key, sealed to a TPM.
 //
 //   file   = [2, PCRs, public area, private area, counter index, attestation template, grace]
 //   grace  = [] or [last reset, policy digest of the PCRs]                  (SealGrace in tpm.h)
 //   sealed = key seed (32 bytes) || counter base (8 bytes, big-endian)
 //
-// A file of the first template without grace is written as [1, …] with the first five alone, as all
-// files of earlier chips are.
+// A file with the first template and no grace is written as [1, …] with only the first five fields,
+// as earlier releases wrote it.
 #pragma once
 
 #include <vector>
@@ -27,10 +27,10 @@ struct SealedFile {
 /// Errors: errc::tpm_sealed_malformed.
 [[nodiscard]] Result<SealedFile> parse_sealed_file(ByteView encoded);
 
-/// What is sealed together, so that neither can be exchanged without the other.
+/// These are sealed together, so that neither can be replaced without the other.
 struct SealedSecrets {
   crypto::SecretKey chip;
-  std::uint64_t base = 0;  ///< what the NV counter showed when the governor's counter was 0
+  std::uint64_t base = 0;  ///< The value of the NV counter when the governor's counter was 0.
 };
 
 [[nodiscard]] ByteArray<40> join_secrets(const SealedSecrets& secrets);

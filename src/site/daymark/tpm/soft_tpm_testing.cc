@@ -49,7 +49,7 @@ void write_or_throw(const fs::path& path, const std::string& text) {
   if (!write_text(path.string(), text)) throw std::runtime_error(path.string());
 }
 
-/// Makes TPMs of one authority, as a maker would, and keeps their states.
+/// Creates TPMs with certificates from one CA, as a maker would, and keeps their states.
 class Manufacture {
  public:
   Manufacture() : folder_(temporary_folder()) {
@@ -79,7 +79,7 @@ class Manufacture {
   Manufacture(Manufacture&&) = delete;
   Manufacture& operator=(Manufacture&&) = delete;
 
-  /// The folder with the state of a new TPM called `name`, made at the first call with one bank.
+  /// Returns the state directory of the TPM `name`. The first call creates it with one PCR bank.
   fs::path state(const std::string& name, const std::string& bank = "sha256") {
     const fs::path out = folder_ / name;
     if (fs::exists(out)) return out;
@@ -156,7 +156,7 @@ void SoftTpm::extend(unsigned pcr) {
   if (!done) throw std::runtime_error("PCR_Extend");
 }
 
-/// A socket's file is there before anybody listens.
+/// The socket's file exists before swtpm listens on it.
 bool SoftTpm::answers() const {
   if (!fs::exists(socket()) || !fs::exists(socket() + ".ctrl")) return false;
   TSS2_TCTI_CONTEXT* connection = nullptr;

@@ -1,4 +1,4 @@
-// A software TPM (swtpm) of the tests' own, in a temporary folder with its own sockets.
+// A software TPM (swtpm) for tests, with its state and sockets in a temporary directory.
 #pragma once
 
 #include <filesystem>
@@ -11,17 +11,17 @@ namespace daymark::tpm::testing {
 
 class SoftTpm {
  public:
-  /// Two TPMs with endorsement certificates of one authority, made once per process; `plain` has
-  /// none, and `sha1` has no PCRs of SHA-256.
+  /// `first` and `second` have endorsement certificates from one CA, which is created once per
+  /// process. `plain` has no certificate, and `sha1` has no SHA-256 PCRs.
   enum class Make { first, second, plain, sha1 };
 
-  /// Where swtpm and swtpm_setup are missing: why a test can't run; else empty.
+  /// Returns why tests can't run if swtpm or swtpm_setup is missing, and otherwise an empty string.
   [[nodiscard]] static std::string missing();
 
-  /// The authority's certificates, PEM, that issued those of `first` and `second`.
+  /// The CA certificates, in PEM, that issued those of `first` and `second`.
   [[nodiscard]] static std::string authorities();
 
-  /// Starts one; throws std::runtime_error where that fails.
+  /// Starts the TPM. Throws std::runtime_error if that fails.
   explicit SoftTpm(Make make = Make::first);
   ~SoftTpm();
   SoftTpm(const SoftTpm&) = delete;
@@ -31,11 +31,10 @@ class SoftTpm {
 
   [[nodiscard]] std::string tcti() const { return "swtpm:path=" + socket(); }
 
-  /// Power off and on: what is in NV stays, PCRs and sessions don't.
+  /// Simulates a power cycle, which keeps NV but clears PCRs and sessions.
   void restart();
 
-  /// Measures something into a PCR, as other software would have booted; nobody else may have the
-  /// TPM open.
+  /// Extends a PCR, as booting other software would. Nobody else may have the TPM open.
   void extend(unsigned pcr);
 
  private:

@@ -16,7 +16,7 @@ using internal::HeldKey;
 using internal::Owned;
 using internal::tss;
 
-/// A scheme that leaves the choice to the key.
+/// Selects the signing scheme that the key itself specifies.
 constexpr TPMT_SIG_SCHEME own_scheme{TPM2_ALG_NULL, {}};
 
 /// PolicySecret over the endorsement hierarchy, which template L-1 asks for.
@@ -29,7 +29,7 @@ Outcome<Held> endorsement_session(ESYS_CONTEXT* context) {
   return session;
 }
 
-/// Reads up to eight PCRs at a time until none of `pcrs` is left; the TPM says which it gave.
+/// Reads up to eight of the PCRs in `left`, and removes those that the TPM returned.
 Outcome<void> read_some(ESYS_CONTEXT* context, evidence::PcrMask& left, std::vector<Digest>& out) {
   const TPML_PCR_SELECTION wanted = internal::selection_of(left);
   TPML_PCR_SELECTION* given = nullptr;
@@ -48,7 +48,7 @@ Outcome<void> read_some(ESYS_CONTEXT* context, evidence::PcrMask& left, std::vec
   return {};
 }
 
-/// The certificate without what pads its place in NV.
+/// Removes the padding that follows a certificate in NV.
 void cut_padding(std::vector<Byte>& der) {
   constexpr std::size_t head = 4;
   if (der.size() < head || der[0] != 0x30 || der[1] != 0x82) return;
@@ -81,7 +81,7 @@ Outcome<Tpm> Tpm::open(const std::string& tcti) {
   if (answer == TSS2_RC_SUCCESS)
     answer = tss().Esys_Initialize(&context->esys, context->tcti, nullptr);
   if (answer == TSS2_RC_SUCCESS) answer = tss().Esys_Startup(context->esys, TPM2_SU_CLEAR);
-  // Started already: by the kernel, or by an earlier run.
+  // The kernel or an earlier run may have started the TPM already.
   const bool ready = answer == TSS2_RC_SUCCESS || answer == TPM2_RC_INITIALIZE;
   if (!ready) return refuse(errc::tpm_unreachable, tcti, tss().Tss2_RC_Decode(answer));
   return Tpm(std::move(context));

@@ -3,13 +3,13 @@
 //   DAYMARK_TRY(tpm::Tpm tpm, tpm::Tpm::open("device:/dev/tpmrm0"));
 //   DAYMARK_TRY(const evidence::TpmSigned quote, tpm.quote(pcrs, nonce));
 //
-// Keys are primary keys made anew from the TPM's seeds at every use, so that nothing stays loaded
-// and nothing has to be kept: the endorsement key by the TCG template L-1 (RSA 2048), and the
-// attestation key of evidence/tpm/tpm_structures.h under the endorsement hierarchy. Owner and
-// endorsement hierarchies must have no password. What is signed here is verified in `evidence`.
+// All keys are primary keys that are derived from the TPM's seeds at every use, so nothing stays
+// loaded or has to be stored. The endorsement key uses the TCG template L-1 (RSA 2048), and the
+// attestation key (evidence/tpm/tpm_structures.h) is in the endorsement hierarchy. The owner and
+// endorsement hierarchies must have no password. The `evidence` library verifies what is signed
+// here.
 //
-// All errors but those stated are errc::tpm_refused with what the TPM said. Not safe from several
-// threads.
+// Unless stated otherwise, errors are errc::tpm_refused with the TPM's response. Not thread-safe.
 #pragma once
 
 #include <cstdint>
@@ -24,28 +24,28 @@
 
 namespace daymark::tpm {
 
-/// An NV counter and the secret without which nobody advances it.
+/// An NV counter, and the secret that is needed to advance it.
 struct CounterKey {
   std::uint32_t index = 0;
   Digest secret{};
 };
 
-/// TPMA_OBJECT of the attestation key. The TPM derives the key from them, so that each choice is
-/// another key.
+/// The TPMA_OBJECT of the attestation key. The TPM derives the key from it, so each value gives a
+/// different key.
 enum class AttestationTemplate : std::uint32_t {
-  lockout = 0x00050072,     ///< counts as a guess of its password at each power cut
-  no_lockout = 0x00050472,  ///< noDA: neither adds to the TPM's lockout nor suffers from it
+  lockout = 0x00050072,     ///< Each power failure counts as a failed password guess.
+  no_lockout = 0x00050472,  ///< With noDA, so the TPM's lockout does not concern it.
 };
 
-/// The other way to a sealed secret: while the TPM counts no more than `last_reset` resets, its
-/// PCRs don't matter.
+/// An alternative way to unseal a secret. The PCRs are ignored as long as the TPM's reset count is
+/// at most `last_reset`.
 struct SealGrace {
   std::uint32_t last_reset = 0;
-  Digest pcr_policy{};  ///< policy digest of the PCRs to which the secret is sealed
+  Digest pcr_policy{};  ///< The policy digest of the PCRs to which the secret is sealed.
 };
 
-/// A secret that only the TPM that sealed it gives back, and only while its PCRs are as they were
-/// then: contents of TPM2B_PUBLIC and TPM2B_PRIVATE.
+/// The contents of TPM2B_PUBLIC and TPM2B_PRIVATE. Only the TPM that sealed the secret can unseal
+/// it, and only while its PCRs are unchanged.
 struct Sealed {
   evidence::PcrMask pcrs = 0;
   std::vector<Byte> public_area;
@@ -67,15 +67,16 @@ class Tpm {
   Tpm& operator=(const Tpm&) = delete;
   ~Tpm();
 
-  /// Which attestation key signs from now on: AttestationTemplate::no_lockout until this is called.
+  /// Selects the attestation key that signs from now on. The default is
+  /// AttestationTemplate::no_lockout.
   void choose_attestation(AttestationTemplate shape);
 
-  /// Resets since the TPM was last cleared: at least one for each boot.
+  /// The number of resets since the TPM was last cleared. Each boot adds at least one.
   [[nodiscard]] Outcome<std::uint32_t> resets();
 
-  /// DER, as the maker put it into NV 0x01c00002; empty where none is there.
+  /// Returns the DER certificate that the maker stored at NV index 0x01c00002, or an empty vector.
   [[nodiscard]] Outcome<std::vector<Byte>> endorsement_certificate();
-  /// TPMT_PUBLIC.
+  /// Returns a TPMT_PUBLIC.
   [[nodiscard]] Outcome<std::vector<Byte>> endorsement_public();
   [[nodiscard]] Outcome<std::vector<Byte>> attestation_public();
 
@@ -90,17 +91,18 @@ class Tpm {
   /// Defines the counter and advances it once. It begins above every counter that this TPM ever
   /// had (part 1 §37.2.4). Errors: errc::tpm_counter_taken.
   [[nodiscard]] Outcome<void> define_counter(const CounterKey& counter);
-  /// Errors here and below: errc::tpm_counter_missing where there is no index.
+  /// Errors of this and the following functions: errc::tpm_counter_missing if the index is
+  /// undefined.
   [[nodiscard]] Outcome<std::uint64_t> read_counter(const CounterKey& counter);
-  /// Waits and repeats for up to six seconds where the TPM spares its NV (TPM_RC_NV_RATE).
+  /// Retries for up to six seconds if the TPM limits the rate of NV writes (TPM_RC_NV_RATE).
   [[nodiscard]] Outcome<void> advance_counter(const CounterKey& counter);
   [[nodiscard]] Outcome<evidence::TpmSigned> certify_counter(const CounterKey& counter,
                                                              ByteView nonce);
   [[nodiscard]] Outcome<void> remove_counter(const CounterKey& counter);
 
-  /// Seals `secret` to this TPM and to the present values of `pcrs`; with `last_reset` any values
-  /// do until then (SealGrace). `secret` has at most sealed_secret_max bytes.
-  /// Errors: errc::tpm_bank_missing.
+  /// Seals `secret` to this TPM and to the present values of `pcrs`. With `last_reset`, any values
+  /// are accepted until then (SealGrace). `secret` has at most sealed_secret_max bytes. Errors:
+  /// errc::tpm_bank_missing.
   [[nodiscard]] Outcome<Sealed> seal(ByteView secret, evidence::PcrMask pcrs,
                                      std::optional<std::uint32_t> last_reset = std::nullopt);
   /// Errors: errc::tpm_sealed_malformed, errc::tpm_unsealed_not.

@@ -1,4 +1,4 @@
-// NV counters. Their secret is the key of an HMAC over each command; it never crosses the bus but
+// NV counters. A counter's secret is the key of an HMAC over each command. It crosses the bus only
 // once, encrypted, when the index is defined.
 
 #include "daymark/tpm/errors.h"
@@ -24,7 +24,7 @@ TPM2B_NV_PUBLIC counter_area(std::uint32_t index) {
   return out;
 }
 
-/// The index, with its secret set for sessions.
+/// Returns a handle for the index, with its secret set as the authorisation for sessions.
 Outcome<Held> find_counter(ESYS_CONTEXT* context, const CounterKey& counter) {
   ESYS_TR handle = ESYS_TR_NONE;
   const TSS2_RC found = tss().Esys_TR_FromTPMPublic(context, counter.index, ESYS_TR_NONE,
@@ -49,7 +49,7 @@ Outcome<void> Tpm::define_counter(const CounterKey& counter) {
     DAYMARK_TRY(const Held session,
                 internal::start_session(esys, TPM2_SE_HMAC, storage.object.handle()));
     ESYS_TR handle = ESYS_TR_NONE;
-    // The answer has no parameter that could be encrypted.
+    // The response has no parameter that could be encrypted.
     DAYMARK_CHECK(
         accepted(tss().Esys_TRSess_SetAttributes(esys, session.handle(), 0, TPMA_SESSION_ENCRYPT),
                  "session"));

@@ -1,5 +1,6 @@
-// Sealed secrets: keyed hashes under the storage key that open under a policy alone. The policy is
-// PolicyPCR, or with a SealGrace PolicyOR(PolicyPCR, PolicyCounterTimer(resets <= last)).
+// Seals secrets as keyed-hash objects under the storage key, which only a policy can unseal. The
+// policy is PolicyPCR or, with a SealGrace, PolicyOR(PolicyPCR, PolicyCounterTimer(resets <=
+// last)).
 
 #include "daymark/crypto/ports.h"
 #include "daymark/tpm/errors.h"
@@ -17,16 +18,16 @@ using internal::tss;
 
 /// Binds `session` to the present values of `pcrs`.
 Outcome<void> bind_to_pcrs(ESYS_CONTEXT* context, const Held& session, evidence::PcrMask pcrs) {
-  const TPM2B_DIGEST present{};  // of no size: the TPM takes what its PCRs hold
+  const TPM2B_DIGEST present{};  // If it is empty, the TPM uses the present PCR values.
   const TPML_PCR_SELECTION selection = internal::selection_of(pcrs);
   return accepted(tss().Esys_PolicyPCR(context, session.handle(), ESYS_TR_NONE, ESYS_TR_NONE,
                                        ESYS_TR_NONE, &present, &selection),
                   "PolicyPCR");
 }
 
-/// Refused by a TPM that counts more resets, unless the session only computes a policy.
+/// The TPM refuses this if its reset count is higher, except in a trial session.
 Outcome<void> bind_to_resets(ESYS_CONTEXT* context, const Held& session, std::uint32_t last) {
-  constexpr UINT16 reset_count_at = 16;  // in TPMS_TIME_INFO, behind time and clock
+  constexpr UINT16 reset_count_at = 16;  // In TPMS_TIME_INFO, after time and clock.
   ByteArray<4> limit{};
   put_big_endian(last, std::span(limit));
   const auto operand = internal::sized_of<TPM2B_OPERAND>(limit);
@@ -46,7 +47,7 @@ Outcome<Digest> digest_of(ESYS_CONTEXT* context, const Held& session) {
   return array_of<sizeof(Digest)>(ByteView(policy->buffer, policy->size));
 }
 
-/// The policy that `step` gives to a session.
+/// Returns the policy digest that results from applying `step` to a session.
 template <class Step>
 Outcome<Digest> trial_digest(ESYS_CONTEXT* context, Step step) {
   DAYMARK_TRY(const Held session, internal::start_session(context, TPM2_SE_TRIAL, std::nullopt));
@@ -54,7 +55,7 @@ Outcome<Digest> trial_digest(ESYS_CONTEXT* context, Step step) {
   return digest_of(context, session);
 }
 
-/// PolicyOR over both ways of `grace`: refused unless `session` went one of them.
+/// Applies PolicyOR to the two branches of `grace`. It fails unless `session` has satisfied one.
 Outcome<void> allow_either(ESYS_CONTEXT* context, const Held& session, const SealGrace& grace) {
   DAYMARK_TRY(const Digest resets, trial_digest(context, [&](const Held& trial) {
                 return bind_to_resets(context, trial, grace.last_reset);
@@ -78,7 +79,7 @@ TPM2B_PUBLIC sealed_shape(const Digest& policy) {
   return out;
 }
 
-/// Has the TPM hide `secret` in an object that opens under `policy`; fills both areas of `out`.
+/// Seals `secret` in an object that `policy` can unseal, and fills both areas of `out`.
 Outcome<void> create_sealed(ESYS_CONTEXT* context, ByteView secret, const Digest& policy,
                             Sealed& out) {
   DAYMARK_TRY(const HeldKey storage, internal::load_storage(context));
@@ -130,7 +131,7 @@ Outcome<Held> load_sealed(ESYS_CONTEXT* context, const HeldKey& storage, const S
   return Held(context, handle, internal::Keeps::transient);
 }
 
-/// Which condition a session meets.
+/// The branch of the policy that a session satisfies.
 enum class Way { pcrs, resets };
 
 Outcome<void> go(ESYS_CONTEXT* context, const Held& session, const Sealed& sealed, Way way) {
@@ -171,7 +172,7 @@ Outcome<Sealed> Tpm::seal(ByteView secret, evidence::PcrMask pcrs,
                           std::optional<std::uint32_t> last_reset) {
   ESYS_CONTEXT* const esys = context_->esys;
   if (secret.size() > sealed_secret_max) return refuse(errc::tpm_refused, "secret");
-  // Without the bank the TPM would take an empty selection, and any boot state would open it.
+  // Without the bank, the TPM would accept an empty selection, and unseal in any boot state.
   DAYMARK_CHECK(read_pcrs(pcrs));
   Sealed out;
   out.pcrs = pcrs;

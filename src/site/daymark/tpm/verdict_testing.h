@@ -1,4 +1,4 @@
-// Results in tests: "ok" or the name of the error.
+// Converts a result to "ok" or the name of its error, for tests.
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,5 @@
-// Something that a party must be told.
+// The events that a party is notified of, and the functions that find them in the log and in the
+// authority's responses.
 #pragma once
 
 #include <array>
@@ -53,8 +54,6 @@ struct Event {
   UnixMillis end = {};       ///< Something that has happened stays current at least until then.
 };
 
-// Turns what the log and the authority say into events.
-
 /// A failure that ends within this time is not reported.
 inline constexpr Millis failure_patience = minutes(10);
 
@@ -85,13 +84,11 @@ bool follow_suspension(Event& event, const authority::AuthorityClient& server, U
                                                         const order::Charter& charter,
                                                         UnixMillis now);
 
-// Finds the GPUs whose licence terms differ from one batch to the next. Stricter terms are a
-// restriction, but the log shows only the batch's root.
-
-/// Compares the newest batch's leaves with the summary in `file`, calls `report` if any terms
-/// differ, and then saves the batch's summary. Without a summary, it compares them with the terms
-/// that are in effect at `now`, so that a new watcher reports those that are still under notice.
-/// Errors: those of `report`, of client::visit_leaves and of write_file.
+/// Finds the GPUs whose licence terms have changed, which the log does not show because it has only
+/// each batch's root. It compares the newest batch's leaves with the summary in `file`, calls
+/// `report` if any terms differ, and then saves the batch's summary. Without a summary, it compares
+/// them with the terms that are in effect at `now`, so that a new watcher reports those that are
+/// still under notice. Errors: those of `report`, of client::visit_leaves and of write_file.
 [[nodiscard]] Outcome<void> compare_licence_terms(
     const authority::AuthorityClient& server, const monitor::FleetView& fleet, UnixMillis now,
     const std::string& file, const std::function<Outcome<void>(const Event&)>& report);

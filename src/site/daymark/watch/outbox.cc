@@ -62,8 +62,8 @@ void enqueue(Json& state, const Json& notification) {
     queue.push_back(notification);
 }
 
-/// A receiver may drop an alert that is resolved at once. So if it has not got the alert yet, it
-/// gets that as something that has happened.
+/// A receiver may drop an alert that is resolved at once. If the alert is still queued, it is
+/// therefore changed into a one-time event.
 void resolve(Json& state, const Json& sent, const std::string& ending) {
   Json ended = sent;
   if (!ending.empty()) ended["summary"] = ending + " " + sent.value("summary", "");

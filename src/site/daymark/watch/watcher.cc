@@ -22,7 +22,7 @@ namespace {
 /// A new watcher reads the whole log, but leaves out orders that took effect longer ago than this.
 constexpr Millis history_reported = days(30);
 
-/// A party that the charter does not let read something is not told about it.
+/// Ignores the error for data that the charter does not let this party read.
 Outcome<void> unless_withheld(Outcome<void> result) {
   const bool is_withheld =
       !result && result.error().detail.contains(sentence(errc::authority_role_denied));
@@ -160,7 +160,7 @@ Outcome<void> Watcher::ask_authority(std::vector<Event>& denied) {
   return ask_as_party(server_->keeping_connection(), charter);
 }
 
-/// One question that fails does not hold back the others.
+/// A query that fails does not block the others.
 Outcome<void> Watcher::ask_as_party(const authority::AuthorityClient& server,
                                     const order::Charter& charter) {
   const UnixMillis now = clock_.now();

@@ -4,7 +4,7 @@ namespace daymark::agent {
 
 namespace {
 
-/// Shorter records would fill the ledger of a chip whose programs come and go.
+/// Shorter records would fill the ledger of a GPU whose programs change often.
 constexpr Millis shortest_job = seconds(10);
 
 }  // namespace
@@ -59,7 +59,7 @@ std::vector<governor::UsageRequest> JobAccount::take(const JobId& otherwise) {
 void JobAccount::close() {
   keep(accountant_.take_complete());
   const Result<usage::Account> last = std::move(accountant_).finish();
-  if (last) keep(last->intervals);  // a single sample is no interval
+  if (last) keep(last->intervals);  // A single sample gives no interval.
 }
 
 }  // namespace daymark::agent

@@ -1,4 +1,4 @@
-// The account of one accelerator, cut where another job begins.
+// Turns the samples of one GPU into usage, and splits it wherever the job changes.
 #pragma once
 
 #include <optional>
@@ -14,17 +14,18 @@ namespace daymark::agent {
 /// Not thread-safe.
 class JobAccount {
  public:
-  /// `began` is the time of the samples' 0. Errors: those of usage::Accountant::create.
+  /// `began` is the wall-clock time of the samples' time 0. Errors: those of
+  /// usage::Accountant::create.
   [[nodiscard]] static Outcome<JobAccount> create(const usage::AccountOptions& options,
                                                   UnixMillis began);
 
-  /// The sample ends what was counted for the job before, and begins what counts for `job`. Jobs
-  /// that change more often than every ten seconds count for one of them. Errors: those of
+  /// The sample ends the previous job's usage and begins that of `job`. If jobs change more often
+  /// than every ten seconds, the time counts for one of them. Errors: those of
   /// usage::Accountant::add.
   [[nodiscard]] Outcome<void> add(const usage::Sample& sample, const JobId& job);
 
-  /// What is complete by now, each handed out once, at level L1: the host's word. Time of no job
-  /// counts for `otherwise`.
+  /// Returns the readings that have been completed since the last call, at level L1 (self-reported
+  /// by the host). Time without a job counts for `otherwise`.
   [[nodiscard]] std::vector<governor::UsageRequest> take(const JobId& otherwise);
 
   /// The utilisation during the readings that the last take() returned.
@@ -32,7 +33,7 @@ class JobAccount {
     return taken_activity_;
   }
 
-  /// Completes what is under way, however short; nothing may be added afterwards.
+  /// Completes the current interval, however short. Nothing may be added afterwards.
   void close();
 
  private:
@@ -47,7 +48,7 @@ class JobAccount {
   usage::Accountant accountant_;
   UnixMillis began_;
   JobId job_;
-  std::optional<Millis> job_since_;  ///< none before the first change
+  std::optional<Millis> job_since_;  ///< Empty before the first change of job.
   /// The latest sample and its job, if that job has not begun because of the ten seconds.
   std::optional<std::pair<usage::Sample, JobId>> deferred_;
   std::vector<governor::UsageRequest> complete_;

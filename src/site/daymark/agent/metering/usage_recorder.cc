@@ -10,10 +10,10 @@ namespace daymark::agent {
 
 namespace {
 
-constexpr std::size_t backlog_max = 100'000;  // ten weeks of one reading a minute
+constexpr std::size_t backlog_max = 100'000;  // Ten weeks of one reading a minute.
 constexpr std::size_t drained_max = 1'000;
 
-/// Whether the governor refuses the reading for what it says.
+/// Whether the governor has refused the reading for its content, so that a retry is pointless.
 bool is_final(Errc code) {
   return code == errc::gov_usage_order || code == errc::gov_usage_ahead ||
          entry_of(code).name.starts_with("ledger_");
@@ -33,7 +33,8 @@ void UsageBacklog::add(const std::vector<governor::UsageRequest>& readings,
     if (is_ahead(shift_) || (lags && shift_.value < 0)) {
       shift_ = is_ahead({}) ? clock.earliest - end : Millis{};
     }
-    // Old readings are normal after a pause. Those that the ledger has passed already are not.
+    // Old readings are normal after a pause, but not if they are older than the ledger's last
+    // record.
     if (lags && was_behind_) shift_ = clock.earliest - end;
     was_behind_ = false;
   }
@@ -91,7 +92,7 @@ Outcome<void> UsageRecorder::count_then_store(const governor::UsageRequest& read
   return file_.append(counted.record);
 }
 
-/// Removes a record that was stored and never counted. Where counted ones are missing, the next
+/// Removes a record that was stored but never counted. If counted records are missing, the next
 /// record gets a checkpoint.
 Outcome<void> UsageRecorder::match_file(const ledger::Head& head) {
   DAYMARK_TRY(const auto checkpoints,

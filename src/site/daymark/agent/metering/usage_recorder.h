@@ -1,4 +1,5 @@
-// Has a governor count usage so that its ledger never depends on a record that is not on disk.
+// Gets meter readings into a GPU's ledger. They wait in a backlog, and each record is stored before
+// the governor counts it, so that the ledger never depends on a record that is not on disk.
 #pragma once
 
 #include <deque>
@@ -17,23 +18,21 @@
 
 namespace daymark::agent {
 
-// Meter readings on their way into a chip's ledger.
-
-/// Readings wait here while the disk is full or the governor is away. Not thread-safe.
+/// Queues readings while the disk is full or the governor is unreachable. Not thread-safe.
 class UsageBacklog {
  public:
   using Count = std::function<Outcome<void>(const governor::UsageRequest& reading)>;
 
-  /// Readings are dated by the host's clock. Where that is far from the chip's, they are moved to
-  /// the chip's time, since the ledger would refuse them.
+  /// Readings are dated by the host's clock. If that is far from the GPU's clock, they are shifted
+  /// to the GPU's time, because the ledger would refuse them.
   void add(const std::vector<governor::UsageRequest>& readings,
            const governor::ClockReading& clock);
 
-  /// Counts the oldest readings: so few that orders and licences need not wait long. A reading that
-  /// the governor will never take is dropped. Errors: the last of `count`.
+  /// Counts the oldest readings, but only a few, so that orders and licences do not wait long. A
+  /// reading that the governor will never accept is dropped. Errors: the last error of `count`.
   [[nodiscard]] Outcome<void> drain(const Count& count, const std::stop_token& stop);
 
-  /// How far the latest readings were moved.
+  /// How far the latest readings were shifted.
   [[nodiscard]] Millis shift() const { return shift_; }
 
   [[nodiscard]] bool empty() const { return waiting_.empty(); }
@@ -42,13 +41,13 @@ class UsageBacklog {
 
  private:
   std::deque<governor::UsageRequest> waiting_;
-  Millis shift_;             ///< from the host's time to the chip's
-  bool was_behind_ = false;  ///< the ledger refused a reading as older than its last record
+  Millis shift_;             ///< From the host's time to the GPU's.
+  bool was_behind_ = false;  ///< The ledger refused a reading as older than its last record.
 };
 
-/// Stores each record first and has it counted second. It also writes a checkpoint of the ledger
-/// each day, and after records were lost (usage/ledger_checkpoints.h). Not thread-safe; references
-/// outlive it.
+/// Stores each record, and then has the governor count it. It also writes a checkpoint of the
+/// ledger each day, and after records were lost (usage/ledger_checkpoints.h). Not thread-safe. The
+/// referenced objects must outlive it.
 class UsageRecorder {
  public:
   UsageRecorder(governor::Client& governor, usage::RecordFile file, Random& random)
@@ -70,9 +69,9 @@ class UsageRecorder {
   usage::RecordFile file_;
   Random& random_;
   UnixMillis counted_until_;
-  bool has_previews_ = true;                   ///< a governor of an earlier release has none
-  std::optional<ledger::Head> stored_;         ///< the ledger that the file is known to match
-  std::optional<UnixMillis> checkpointed_at_;  ///< none: the next record needs a checkpoint
+  bool has_previews_ = true;                   ///< Governors of earlier releases have none.
+  std::optional<ledger::Head> stored_;         ///< The ledger that the file is known to match.
+  std::optional<UnixMillis> checkpointed_at_;  ///< If empty, the next record needs a checkpoint.
 };
 
 }  // namespace daymark::agent

@@ -1,4 +1,5 @@
-// Prints what the BMCs answered.
+// Answers an audit challenge for many servers by querying their BMCs in parallel, and prints the
+// results.
 #pragma once
 
 #include <functional>
@@ -9,8 +10,6 @@
 #include "daymark/base/time.h"
 
 namespace daymark::bmc {
-
-// Answers a stocktake challenge for many servers by querying their BMCs in parallel.
 
 /// Each BMC gets its own thread and connection, up to this number at a time.
 inline constexpr std::size_t parallel_max = 1024;

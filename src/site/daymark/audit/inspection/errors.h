@@ -1,4 +1,4 @@
-// The error constants of inspection.
+// Error constants for a host's answer to an inventory audit.
 #pragma once
 
 #include "daymark/base/error.h"

@@ -18,7 +18,8 @@ inline constexpr int object_depth_max = 64;
 /// A cap on counts that is larger than any cluster, and small enough to prevent overflow.
 inline constexpr std::uint64_t count_max = std::uint64_t{1} << 50U;
 
-/// Nodes of the result store the first field of a wrong type in `problem`. Both must outlive them.
+/// Returns a file whose nodes store their first problem in `problem`. The file and `problem` must
+/// outlive the nodes.
 [[nodiscard]] inline JsonFile object_file(std::optional<Failure>& problem) {
   return {.name = {}, .code = errc::admission_field, .first_problem = &problem};
 }

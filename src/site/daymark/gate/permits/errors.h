@@ -1,4 +1,4 @@
-// The error constants of permits.
+// Error constants for `gate enforce`.
 #pragma once
 
 #include "daymark/base/error.h"

@@ -172,7 +172,7 @@ void PermitManager::remove_job(JobState& state) {
   if (state.had_permit) peers_.note({PermitEvent::gone, state.job.name, state.chips});
 }
 
-/// Makes a job that still exists one that has never had a GPU.
+/// Resets a job that still exists, as if it had never had a GPU.
 void PermitManager::release(JobState& state) {
   resume_job(state);
   remove_job(state);

@@ -1,4 +1,5 @@
-// Builds a request for the key to sealed data: a new one-time key, attested by a GPU's governor.
+// The host's side of a key release. It generates a one-time key, builds a request in which a GPU's
+// governor attests that key, and then opens the grant and decrypts the data.
 #pragma once
 
 #include <functional>
@@ -19,9 +20,8 @@
 
 namespace daymark::unseal {
 
-// Stores the one-time key of each request between writing the request and opening the grant.
-
-/// A directory of mode 0700 with one file of mode 0600 per key.
+/// Stores the one-time key of each request until its grant is opened. The directory has mode 0700,
+/// and one file of mode 0600 per key.
 class RequestKeys {
  public:
   explicit RequestKeys(std::string directory) : directory_(std::move(directory)) {}

@@ -9,8 +9,7 @@
 
 namespace daymark::health {
 
-// The health checks of a host's GPUs, drivers and device files.
-
+/// The part of diagnose() that checks a host's GPUs, drivers and device files.
 [[nodiscard]] std::vector<Problem> diagnose_hardware(const Facts& facts);
 
 /// What to do about a driver's failure. If one of `files` explains it, this names that file's

@@ -1,4 +1,4 @@
-// The error constants of installation.
+// Error constants for installations.
 #pragma once
 
 #include "daymark/base/error.h"

@@ -132,8 +132,8 @@ bool are_same_chips(const std::string& text, const Settings& settings) {
   return asked && std::ranges::equal(*asked, settings.chips, {}, identity, identity);
 }
 
-/// `--chips detect` lets a simulation give way to real GPUs, and repeating the simulation's option
-/// prevents that. A broken driver removes no GPU and does not prevent the start.
+/// `--gpu-source detect` replaces simulated GPUs with real ones, and repeating the simulation's
+/// option prevents that. A broken driver removes no GPU and does not prevent the start.
 Outcome<OpenedInstallation> refresh_gpus(const Directory& directory, const SetupOptions& options,
                                          Settings settings) {
   if (!is_gpu_host(settings)) return OpenedInstallation{std::move(settings), {}};

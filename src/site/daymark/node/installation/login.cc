@@ -22,7 +22,7 @@ std::string absolute_name(const std::string& file) {
   return std::filesystem::absolute(file, none).lexically_normal().string();
 }
 
-/// Lays the request over what was saved.
+/// Returns the saved context with the values in the request applied to it.
 Outcome<Context> requested_context(const Directory& directory, const LoginRequest& request) {
   if (std::error_code none; std::filesystem::exists(directory.settings(), none)) {
     return refuse(errc::installation_other, directory.root(),

@@ -1,4 +1,4 @@
-// The error constants of supervisor.
+// Error constants for the supervisor.
 #pragma once
 
 #include "daymark/base/error.h"

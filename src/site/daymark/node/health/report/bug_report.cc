@@ -25,10 +25,9 @@ namespace daymark::health {
 
 namespace {
 
-// Decides which text from outside Daymark may appear in a bug report.
-
 constexpr std::string_view withheld = "[withheld]";
 
+/// Decides which text from outside Daymark may appear in a bug report.
 class Redactor {
  public:
   /// Adds a serial number or UUID. Placeholders of a few characters, such as "0", are ignored.

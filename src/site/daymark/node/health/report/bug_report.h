@@ -24,9 +24,7 @@
 
 namespace daymark::health {
 
-// Describes the operating system for a bug report.
-
-/// Values that cannot be read are empty.
+/// Describes the operating system. Values that cannot be read are empty.
 struct SystemInfo {
   std::string distribution;          ///< ID in os-release(5).
   std::string distribution_version;  ///< VERSION_ID.
@@ -40,8 +38,8 @@ struct SystemInfo {
 /// The files are read below `root`, which is empty for this machine.
 [[nodiscard]] SystemInfo read_system_info(const std::string& root);
 
-// Reads every GPU through its vendor's library and through the vendor's tool. The results contain
-// serial numbers; bug_report.h selects what may be published.
+// The survey reads every GPU through its vendor's library and through the vendor's tool. Its
+// results contain serial numbers, and bug_report_json selects what may be published.
 
 /// All calls of one function of device::Driver for one GPU.
 struct DriverCalls {

@@ -11,7 +11,7 @@
 
 namespace daymark::health {
 
-// The readings that Daymark and a vendor's command-line tool both have, and their tolerances.
+// The readings that both Daymark and a vendor's tool have, and their tolerances.
 
 namespace reading {
 /// Indexes into Readings and reading_kinds.

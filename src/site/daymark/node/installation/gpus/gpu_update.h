@@ -34,8 +34,7 @@ void update_gpus(const Directory& directory, Settings& settings, GpuSurvey& surv
                                                    const Settings& settings,
                                                    const GpuSurvey& survey);
 
-// Surveys the GPUs in the background, because a driver may be loaded long after Daymark starts.
-
+/// Surveys the GPUs in the background, because a driver may be loaded long after Daymark starts.
 /// Not thread-safe.
 class GpuWatcher {
  public:
