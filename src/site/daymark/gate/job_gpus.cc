@@ -80,9 +80,9 @@ Outcome<std::vector<CandidateGpu>> allowed_gpus(std::vector<CandidateGpu> candid
   const auto allowed = devices.empty() ? std::nullopt : allowed_devices(devices, environment);
   if (!allowed) {
     if (candidates.size() == 1 || !has_device_list(environment)) return candidates;
-    return refuse(errc::usage_wrong, "--chip",
+    return refuse(errc::usage_wrong, "--gpu",
                   "The environment restricts this job to a MIG instance or to GPUs that Daymark "
-                  "cannot identify. Specify the job's GPU with --chip.");
+                  "cannot identify. Specify the job's GPU with --gpu.");
   }
   const std::vector<device::Identity> cards = cards_of(devices);
   const std::vector<std::optional<CandidateGpu>> gpus = gpus_of_cards(candidates, cards);

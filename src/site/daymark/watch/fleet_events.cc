@@ -85,7 +85,7 @@ std::string confirmation_advice(const client::SubmittedOrder& stated,
       "suspend --propose --reason TEXT --confirms {}",
       client::targets_text(&server, stated.chips), to_rfc3339(stated.appeal_end), stated.appeal);
   for (const ChipId& chip : stated.chips)
-    out += " --chip " + to_hex(chip.view());
+    out += " --gpu " + to_hex(chip.view());
   return out;
 }
 

@@ -25,7 +25,7 @@ Outcome<ApiAccess> with_in_cluster_defaults(ApiAccess access, const Environment&
   const char* const port = environment("KUBERNETES_SERVICE_PORT");
   if (host == nullptr || port == nullptr) {
     return refuse(errc::admission_cluster, "KUBERNETES_SERVICE_HOST",
-                  "outside a Kubernetes pod, specify --api-server, --token-file and --ca-file");
+                  "outside a Kubernetes pod, specify --api-server, --token-file and --api-ca");
   }
   const bool ipv6 = std::string_view(host).contains(':');
   access.url = fmt::format("https://{}{}{}:{}", ipv6 ? "[" : "", host, ipv6 ? "]" : "", port);

@@ -224,7 +224,7 @@ Outcome<void> check_options(const Directory& directory, const SetupOptions& opti
     return differs("--location");
   }
   if (asks_for_simulation(options) && !are_same_chips(options.chips, settings)) {
-    return differs("--chips");
+    return differs("--gpu-source");
   }
   if (!options.parties.empty() && !are_first_parties(options.parties, first)) {
     return differs("--parties");

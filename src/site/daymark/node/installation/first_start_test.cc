@@ -70,7 +70,7 @@ TEST_F(FirstStart, NamesAnOptionThatContradictsTheInstallation) {
     return again || again.error().error.code != errc::installation_other ? ""
                                                                          : again.error().detail;
   };
-  EXPECT_THAT(refusal(&SetupOptions::chips, "simulated:3"), HasSubstr("--chips"));
+  EXPECT_THAT(refusal(&SetupOptions::chips, "simulated:3"), HasSubstr("--gpu-source"));
   EXPECT_THAT(refusal(&SetupOptions::location, "0,0"), HasSubstr("--location"));
   EXPECT_THAT(refusal(&SetupOptions::listen, "127.0.0.1:1"), HasSubstr("--listen"));
   EXPECT_THAT(refusal(&SetupOptions::parties, "keys"), HasSubstr("--parties"));

@@ -13,7 +13,7 @@ namespace daymark::installation {
 
 /// The detail of the errc::usage_wrong that choose_chips returns.
 inline constexpr std::string_view chips_usage =
-    "--chips must be detect, simulated:N with N from 1 to 64, or replay:FILE.";
+    "--gpu-source must be detect, simulated:N with N from 1 to 64, or replay:FILE.";
 
 /// The eight GPUs that are simulated on a machine without any.
 [[nodiscard]] std::vector<GovernedChip> fallback_chips();

@@ -141,7 +141,7 @@ TEST_F(GpuUpdate, OnlyAcceleratorsOnTheBusPreventASimulation) {
   const Failure why = open().error();
   EXPECT_EQ(why.error.code, errc::device_unreachable);
   EXPECT_EQ(why.subject, "0000:18:00.0 [10de:2330] and 1 more");
-  EXPECT_THAT(why.detail, ::testing::ContainsRegex("libnvidia-ml.*--chips simulated"));
+  EXPECT_THAT(why.detail, ::testing::ContainsRegex("libnvidia-ml.*--gpu-source simulated"));
   options.chips = "simulated:2";
   EXPECT_EQ(chips().size(), 2U);
 }

@@ -110,8 +110,7 @@ class ProductionPlanner {
       return ChecklistItem{
           name, false, std::move(text),
           fmt::format("On the {0}'s own machine, run `daymark charter keygen {0} --with-spare`. "
-                      "Copy {0}.pub "
-                      "and {0}-spare.pub to {1}.",
+                      "Copy {0}.pub and {0}-spare.pub to {1}.",
                       name,
                       request_.parties.empty() ? "a directory, and pass it with --parties"
                                                : request_.parties)};
