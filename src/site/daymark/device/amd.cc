@@ -254,11 +254,6 @@ class AmdDevice final : public LibraryDevice {
   AmdDeviceOptions options_;
 };
 
-std::unique_ptr<LibraryDevice> make_amd_device(const AmdPlace& place,
-                                               const AmdDeviceOptions& options) {
-  return std::make_unique<AmdDevice>(place, options);
-}
-
 }  // namespace
 
 }  // namespace daymark::device::internal
@@ -413,7 +408,7 @@ internal::LibraryCard make_amd_card(const std::vector<AmdCard>& cards, std::size
   for (const AmdCard& other : cards)
     if (&other != &card) options.other_cards.push_back(other.devices.front());
   for (const AmdPlace& place : card.devices)
-    out.devices.push_back(internal::make_amd_device(place, options));
+    out.devices.push_back(std::make_unique<internal::AmdDevice>(place, options));
   return out;
 }
 

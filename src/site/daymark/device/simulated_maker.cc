@@ -133,6 +133,14 @@ void add_extension(X509* certificate, const char* name, const std::string& words
   ::X509_add_ext(certificate, extension.get(), -1);
 }
 
+/// The digest of the firmware that every simulated device runs.
+ByteArray<48> simulated_firmware() {
+  constexpr std::string_view name = "daymark simulated firmware";
+  ByteArray<48> out{};
+  ::EVP_Digest(name.data(), name.size(), out.data(), nullptr, ::EVP_sha384(), nullptr);
+  return out;
+}
+
 /// CompositeDeviceID (TCG "Implicit Identity Based Device Attestation" 1.0): version, an empty key,
 /// and the digest of the firmware.
 std::string firmware_words() {
@@ -198,14 +206,6 @@ std::vector<Byte> sign_p384(EVP_PKEY* key, ByteView message) {
   std::vector<Byte> out(2 * coordinate);
   ::BN_bn2binpad(::ECDSA_SIG_get0_r(pair.get()), out.data(), coordinate);
   ::BN_bn2binpad(::ECDSA_SIG_get0_s(pair.get()), out.data() + coordinate, coordinate);
-  return out;
-}
-
-/// The digest of the firmware that every simulated device runs.
-ByteArray<48> simulated_firmware() {
-  constexpr std::string_view name = "daymark simulated firmware";
-  ByteArray<48> out{};
-  ::EVP_Digest(name.data(), name.size(), out.data(), nullptr, ::EVP_sha384(), nullptr);
   return out;
 }
 

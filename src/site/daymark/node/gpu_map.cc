@@ -20,8 +20,7 @@ namespace daymark::node {
 
 namespace {
 
-// Asks the kernel which PCI device is behind a GPU's device file.
-
+/// The PCI device behind a GPU's device file, according to the kernel.
 struct DeviceAddress {
   std::string pci;        ///< As sysfs spells it.
   std::string uuid = {};  ///< Only NVIDIA's driver reports it.
@@ -122,19 +121,6 @@ Addresses group_addresses(unsigned group, const fs::path& sysfs) {
   return out;
 }
 
-/// See GpuMap::nvidia_minors.
-std::vector<unsigned> nvidia_minors_in(const KernelDirectories& kernel) {
-  std::vector<fs::path> gpus = entries_in(fs::path(kernel.proc) / "driver/nvidia/gpus");
-  std::ranges::sort(gpus);
-  std::vector<unsigned> out;
-  for (const fs::path& gpu : gpus) {
-    if (const auto minor =
-            number_after(word_after(text_in(gpu / "information"), "Device Minor:"), ""))
-      out.push_back(*minor);
-  }
-  return out;
-}
-
 /// `device` is as for GpuMap::find. The result is empty if the kernel does not say, and has several
 /// entries only for an IOMMU group.
 Addresses addresses_of(const std::string& device, const KernelDirectories& kernel) {
@@ -193,7 +179,15 @@ std::string GpuMap::gpu_at(const std::string& pci, const std::string& uuid) cons
 }
 
 std::vector<unsigned> GpuMap::nvidia_minors() const {
-  return nvidia_minors_in(kernel_);
+  std::vector<fs::path> gpus = entries_in(fs::path(kernel_.proc) / "driver/nvidia/gpus");
+  std::ranges::sort(gpus);
+  std::vector<unsigned> out;
+  for (const fs::path& gpu : gpus) {
+    if (const auto minor =
+            number_after(word_after(text_in(gpu / "information"), "Device Minor:"), ""))
+      out.push_back(*minor);
+  }
+  return out;
 }
 
 GpuLookup GpuMap::find(const std::string& device) const {

@@ -39,16 +39,8 @@ Outcome<void> wait_for_exit(supervisor::Process& process, Millis timeout, const 
                 "The notification command did not exit within " + to_words(timeout) + ".");
 }
 
-}  // namespace
-
-std::string notification_text(const Json& notification) {
-  std::string out = headline_of(notification) + "\n";
-  if (notification["status"] == "resolved") return out;
-  if (const std::string action = text_field(notification, "action"); !action.empty())
-    out += "  " + action + "\n";
-  return out;
-}
-
+/// The body of POST /api/v2/alerts of Alertmanager. `now` is the real time, because the receiver
+/// compares the alerts' times with its own clock.
 Json alerts_of(const Json& notification, const std::string& fleet, UnixMillis now) {
   // Alertmanager takes an alert to be resolved at its end, so a condition gets a distant one.
   UnixMillis end = now + (notification["lasts"] == true ? days(400) : hours(1));
@@ -67,6 +59,16 @@ Json alerts_of(const Json& notification, const std::string& fleet, UnixMillis no
   alert["annotations"]["status"] = "resolved";
   alert["endsAt"] = alert["startsAt"];
   out.push_back(std::move(alert));
+  return out;
+}
+
+}  // namespace
+
+std::string notification_text(const Json& notification) {
+  std::string out = headline_of(notification) + "\n";
+  if (notification["status"] == "resolved") return out;
+  if (const std::string action = text_field(notification, "action"); !action.empty())
+    out += "  " + action + "\n";
   return out;
 }
 

@@ -12,13 +12,8 @@ namespace daymark::watch {
 /// The notification as the lines of a message.
 [[nodiscard]] std::string notification_text(const nlohmann::json& notification);
 
-/// The body of POST /api/v2/alerts of Alertmanager. `now` is the real time, because the receiver
-/// compares the alerts' times with its own clock.
-[[nodiscard]] nlohmann::json alerts_of(const nlohmann::json& notification, const std::string& fleet,
-                                       UnixMillis now);
-
-/// Posts alerts_of, and accepts any status from 200 to 299. Its errors do not repeat the URL, which
-/// may contain a secret.
+/// Posts Alertmanager alerts, and accepts any status from 200 to 299. Its errors do not repeat the
+/// URL, which may contain a secret.
 [[nodiscard]] Deliver webhook_destination(std::string url, net::HttpAccess access,
                                           std::string fleet);
 

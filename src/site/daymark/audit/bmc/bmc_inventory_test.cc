@@ -1,9 +1,8 @@
 // The layouts that the recordings in tests/program/bmc.sh do not have.
-#include "daymark/audit/bmc/bmc_inventory.h"
-
 #include <gmock/gmock.h>
 
 #include "daymark/audit/bmc/bmc_recording.h"
+#include "daymark/audit/bmc/bmc_survey.h"
 #include "daymark/audit/bmc/errors.h"
 #include "daymark/base/manual_clock.h"
 

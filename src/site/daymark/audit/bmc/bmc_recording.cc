@@ -10,7 +10,7 @@
 
 #include <fmt/format.h>
 
-#include "daymark/audit/bmc/bmc_inventory.h"
+#include "daymark/audit/bmc/bmc_survey.h"
 #include "daymark/audit/bmc/errors.h"
 #include "daymark/base/text.h"
 

@@ -8,6 +8,7 @@
 
 #include "daymark/audit/serving/errors.h"
 #include "daymark/audit/serving/vllm_responses.h"
+#include "daymark/base/json.h"
 #include "daymark/net/errors.h"
 
 namespace daymark::serving {
@@ -29,7 +30,7 @@ class VllmAudit {
     const auto version = json_in(client_.get("/version"), "/version");
     if (version) report_.version = vllm_version_in(*version);
     // A build from source may not know its version, and is audited all the same.
-    if (!version || !version->contains("version") || !version->at("version").is_string()) {
+    if (!version || !json_field(*version, "version").is_string()) {
       const bool is_other = version || version.error().error.code == errc::net_status;
       report_.problem = is_other ? Failure(errc::serving_not_vllm, client_.url) : version.error();
       return std::move(report_);

@@ -26,12 +26,6 @@ Outcome<std::vector<JsonNode>> list_at(const JsonNode& from, FieldPath path) {
   return list ? list->items() : std::vector<JsonNode>();
 }
 
-/// An empty string if the field is missing or is not a string.
-std::string text_at(const JsonNode& from, const char* name) {
-  const std::optional<JsonNode> field = from.find(name);
-  return field ? field->text().value_or("") : "";
-}
-
 /// A missing value, null and -1 all match any number.
 Outcome<std::optional<std::uint32_t>> device_number(const JsonNode& entry, const char* name) {
   const std::optional<JsonNode> field = find_path(entry, {name});
@@ -47,14 +41,14 @@ Outcome<DeviceRule> read_rule(const JsonNode& entry) {
   if (const auto allow = find_path(entry, {"allow"})) {
     DAYMARK_TRY(out.allow, allow->boolean());
   }
-  const std::string type = text_at(entry, "type");
+  const std::string type = text_field(entry.value(), "type");
   if (!type.empty() && type != "a" && type != "b" && type != "c") {
     return entry.invalid("must have the type a, b or c");
   }
   out.type = type.empty() ? 'a' : type.front();
   DAYMARK_TRY(out.major, device_number(entry, "major"));
   DAYMARK_TRY(out.minor, device_number(entry, "minor"));
-  const std::string access = text_at(entry, "access");
+  const std::string access = text_field(entry.value(), "access");
   out.opens = access.empty() || access.find_first_of("rw") != std::string::npos;
   return out;
 }
@@ -73,7 +67,7 @@ Outcome<std::vector<DeviceId>> read_nodes(const JsonNode& root) {
   DAYMARK_TRY(const auto entries, list_at(root, {"linux", "devices"}));
   std::vector<DeviceId> out;
   for (const JsonNode& entry : entries) {
-    const std::string type = text_at(entry, "type");
+    const std::string type = text_field(entry.value(), "type");
     if (type != "c" && type != "u") continue;
     DAYMARK_TRY(const std::optional<std::uint32_t> major, device_number(entry, "major"));
     DAYMARK_TRY(const std::optional<std::uint32_t> minor, device_number(entry, "minor"));
@@ -83,7 +77,7 @@ Outcome<std::vector<DeviceId>> read_nodes(const JsonNode& root) {
 }
 
 bool is_bind_mount(const JsonNode& mount) {
-  if (text_at(mount, "type") == "bind") return true;
+  if (text_field(mount.value(), "type") == "bind") return true;
   const std::optional<JsonNode> options = mount.find("options");
   return options && std::ranges::any_of(options->value(), [](const nlohmann::json& option) {
            return option == "bind" || option == "rbind";
@@ -95,14 +89,14 @@ Outcome<std::vector<std::string>> read_bind_sources(const JsonNode& root) {
   std::vector<std::string> out;
   for (const JsonNode& mount : mounts) {
     if (!mount.is_object()) return mount.must_be("an object");
-    std::string source = text_at(mount, "source");
+    std::string source = text_field(mount.value(), "source");
     if (is_bind_mount(mount) && !source.empty()) out.push_back(std::move(source));
   }
   return out;
 }
 
 bool is_nvidia_hook(const JsonNode& hook) {
-  const std::string path = text_at(hook, "path");
+  const std::string path = text_field(hook.value(), "path");
   const std::string program = path.substr(path.rfind('/') + 1);
   return program == "nvidia-container-runtime-hook" || program == "nvidia-container-toolkit";
 }
@@ -137,7 +131,7 @@ std::map<std::string, std::string> read_annotations(const JsonNode& root) {
 Outcome<OciState> parse_oci_state(std::string_view text) {
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {"the container's state"}));
   const JsonNode root = document.root();
-  OciState out{text_at(root, "id"), text_at(root, "bundle")};
+  OciState out{text_field(root.value(), "id"), text_field(root.value(), "bundle")};
   if (out.bundle.empty()) return root.error("the bundle field is missing");
   return out;
 }

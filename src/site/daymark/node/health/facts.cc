@@ -32,11 +32,9 @@
 
 namespace daymark::health {
 
-namespace {}  // namespace
+namespace {
 
 // Queries the authority, the witnesses, the mirrors and the beacons.
-
-namespace {
 
 Outcome<std::string> fetch(const std::string& url, const net::HttpAccess& access,
                            const Probes& probes) {
@@ -186,17 +184,6 @@ AuthorityFacts query_authority(const std::string& url, const net::HttpAccess& ac
   out.charter.assign(encoded.begin(), encoded.end());
   out.helpers = helpers.get();
   return out;
-}
-
-void add_logged_denials(const AuthorityAddress& authority, std::span<GpuFacts> gpus,
-                        const Probes& probes) {
-  // Leaving this function waits for the queries. Their errors are those that query_authority finds.
-  std::vector<std::future<Outcome<void>>> queries;
-  for (GpuFacts& gpu : gpus) {
-    if (!gpu.state || gpu.state->status.status.standing == governor::Standing::released) continue;
-    queries.push_back(std::async(std::launch::async,
-                                 [&] { return add_logged_denial(authority, *gpu.state, probes); }));
-  }
 }
 
 /// Queries, in parallel, the servers that this machine runs or depends on. `charter` is null if
@@ -428,6 +415,17 @@ void inspect_charter(Facts& facts, const Probes& probes) {
 }
 
 }  // namespace
+
+void add_logged_denials(const AuthorityAddress& authority, std::span<GpuFacts> gpus,
+                        const Probes& probes) {
+  // Leaving this function waits for the queries. Their errors are those that query_authority finds.
+  std::vector<std::future<Outcome<void>>> queries;
+  for (GpuFacts& gpu : gpus) {
+    if (!gpu.state || gpu.state->status.status.standing == governor::Standing::released) continue;
+    queries.push_back(std::async(std::launch::async,
+                                 [&] { return add_logged_denial(authority, *gpu.state, probes); }));
+  }
+}
 
 Translated translate(const Failure& failure) {
   return {sanitise(describe(failure, Language::english)),
