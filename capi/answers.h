@@ -1,4 +1,4 @@
-// What the C functions share: views of a caller's bytes, and answers.
+// Helpers shared by the C functions: views of a caller's bytes, and results.
 #pragma once
 
 #include <algorithm>
@@ -52,13 +52,13 @@ inline Answer answer_of(const std::vector<evidence::EvidenceVerdict>& verdicts) 
   return {holds ? DAYMARK_HOLDS : open, evidence::to_json(verdicts)};
 }
 
-/// A question that can't be asked is misuse.
+/// An error in the request itself is reported as misuse.
 inline Answer answer_of(const Outcome<std::vector<evidence::EvidenceVerdict>>& verdicts) {
   return verdicts ? answer_of(*verdicts) : Answer{};
 }
 
-/// Both leave the question as it is where nothing was given; false for what has no form. `policy`
-/// outlives the question.
+/// Both leave the question unchanged if the input is empty, and return false if it is malformed.
+/// `policy` must outlive the question.
 inline bool read_policy(const daymark_bytes& given, evidence::EvidencePolicy& policy,
                         evidence::Question& question) {
   if (given.size == 0) return true;

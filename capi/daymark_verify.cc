@@ -45,8 +45,8 @@ bool is_sound(const daymark_evidence_request& ask) {
          is_sound(ask.key) && is_sound(ask.nonce);
 }
 
-/// The request as it is now; nothing where it has no size that it ever had. What an older caller
-/// does not know of is empty.
+/// Converts a request from any release to the present layout, leaving newer fields empty. Returns
+/// nothing if no release had a request of this size.
 std::optional<daymark_evidence_request> current(const daymark_evidence_request* request) {
   constexpr std::size_t first_size = offsetof(daymark_evidence_request, answers);
   constexpr std::size_t second_size = offsetof(daymark_evidence_request, collateral);
@@ -58,7 +58,7 @@ std::optional<daymark_evidence_request> current(const daymark_evidence_request* 
   return out;
 }
 
-/// The question with what it points to.
+/// The question, and the data that it points to.
 struct Asked {
   std::vector<evidence::ReferenceFile> references;
   evidence::StapledAnswers answers;
@@ -85,7 +85,7 @@ bool read_parts(const daymark_evidence_request& ask, const evidence::RimVerifier
          read_challenge(ask.nonce, out.question);
 }
 
-/// False where a part has no form.
+/// Returns false if a part of the request is malformed.
 bool read_question(const daymark_evidence_request& ask, const evidence::RimVerifier& rims,
                    Asked& out) {
   out.question.as_of.value = ask.as_of_ms;
@@ -131,7 +131,7 @@ Answer judge_bundle(const daymark_bytes& bytes, const unsigned char* fingerprint
   return {DAYMARK_REFUSED, bundle::to_json(verdict)};
 }
 
-/// No exception leaves the library; an answer that can't be handed over is none.
+/// No exception may leave the library. If the result cannot be returned, the call fails.
 template <class Judge>
 int answer(char** json, const Judge& judge) noexcept {
   if (json == nullptr) return DAYMARK_MISUSE;

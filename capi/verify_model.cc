@@ -19,7 +19,7 @@ bool is_sound(const daymark_model_request& ask) {
   return parts && sizes && one_way && any_way && (ask.file_count == 0 || ask.files != nullptr);
 }
 
-/// Nothing where a part has no known form.
+/// Returns nothing if a part of the request is malformed.
 std::optional<evidence::ModelTrust> trust_of(const daymark_model_request& ask) {
   evidence::ModelTrust out;
   out.as_of.value = ask.as_of_ms;

@@ -1,4 +1,5 @@
-// Bundles, and the two primitives under them that foreign test vectors ask about.
+// Makes and verifies bundles. Signature and inclusion checks are exposed for third-party test
+// vectors.
 #include "question.h"
 
 #include "daymark/base/hex.h"

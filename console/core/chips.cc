@@ -1,4 +1,4 @@
-// What is proven of chips, a page of them at a time. One that is refused leaves the others proven.
+// Verifies GPUs, one page at a time. A failure for one GPU does not affect the others.
 #include <array>
 #include <set>
 
@@ -21,7 +21,7 @@ constexpr std::array<std::string_view, governor::standing_max + 1> standing_name
     "unprovisioned", "observing", "licensed", "grace", "lapsed", "suspended", "released"};
 constexpr std::array<std::string_view, 4> fence_names{"none", "inside", "outside", "stale"};
 
-/// The answers to a list, each item of which is a question of its own.
+/// Answers each item of a list as a separate question.
 template <class Judge>
 Outcome<Json> each_item(Question& question, Judge judge) {
   DAYMARK_TRY(const std::size_t count, question.in.enter_array(bundle::parts_max));
@@ -86,7 +86,7 @@ Outcome<Json> ranging_json(const Session& session, ByteView encoded,
               {"time", receipt.time.value}};
 }
 
-/// Whether the head that a chip relied on can be of no other log than the one that the page reads.
+/// True if a checkpoint that a GPU relied on can only belong to the log that the page reads.
 bool has_one_log(const Session& session) {
   std::set<std::string_view> origins;
   for (const order::Charter* const charter : session.succession) {
@@ -98,7 +98,8 @@ bool has_one_log(const Session& session) {
   return origins.size() == 1;
 }
 
-/// [attestation, [ranging…]]. The answer names the chip whose key signed: the asker compares it.
+/// Reads [attestation, [ranging…]]. The answer names the GPU whose key signed, and the caller must
+/// compare it with the expected one.
 Outcome<Json> statement_json(const Session& session, Question& item, bool one_log) {
   DAYMARK_CHECK(item.in.enter_array_of(2));
   DAYMARK_TRY(const ByteView attestation, item.bytes());

@@ -68,13 +68,13 @@ extern "C" {
   return std::make_unique<Core>().release();
 }
 
-/// Room for the next question.
+/// Returns a buffer for the next question.
 [[clang::export_name("reserve")]] Byte* reserve(Core* core, std::size_t size) {
   core->question.resize(size);
   return core->question.data();
 }
 
-/// The answer ends with a zero byte, and holds until the next one.
+/// The answer ends with a zero byte, and is valid until the next call.
 [[clang::export_name("ask")]] const char* ask(Core* core) {
   Question question{cbor::Reader(core->question)};
   const Json answer = question.settle(dispatch(core->session, question));

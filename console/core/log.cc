@@ -1,4 +1,4 @@
-// The log: who signed a head, whether entries are lawful, and the tree that they make.
+// Verifies the log: the signatures on a checkpoint, the validity of entries, and their Merkle tree.
 #include "question.h"
 
 #include "daymark/base/hex.h"
@@ -24,7 +24,8 @@ Json cosigners_json(const tlog::Checkpoint& checkpoint, const tlog::Policy& poli
   return out;
 }
 
-/// An entry does not say when it was logged: a rule about time is broken only where no moment fits.
+/// An entry does not record when it was logged, so a rule about time fails only if no time could
+/// satisfy it.
 Result<void> judge_order(Session& session, ByteView entry, Json& out) {
   DAYMARK_TRY(const order::SignedOrder read, order::parse_signed_order(entry));
   const order::Order& order = read.order;
@@ -54,7 +55,7 @@ Result<void> judge_appeal(const Session& session, ByteView entry, Json& out) {
   return fail(errc::appeal_signer);
 }
 
-/// The parties whose signatures under a finding hold.
+/// The parties whose signatures on a finding are valid.
 tlog::MemberSet finding_signers(const cbor::Sign& finding, const order::Charter& charter) {
   tlog::MemberSet out = 0;
   for (const cbor::SignerEntry& signer : finding.signer_list()) {
@@ -67,7 +68,8 @@ tlog::MemberSet finding_signers(const cbor::Sign& finding, const order::Charter&
   return out;
 }
 
-/// PROTOCOL §4.3. Its content is sealed: what is public is that a suspension's quorum signed it.
+/// PROTOCOL §4.3. The content is encrypted, so this checks only that the quorum for a suspension
+/// signed it.
 Result<void> judge_finding(const Session& session, ByteView entry, Json& out) {
   DAYMARK_TRY(const cbor::Sign finding, cbor::parse_sign(entry));
   out["kind"] = "finding";
@@ -135,7 +137,7 @@ Outcome<Json> judge_entries(Session& session, Question& question) {
   return out;
 }
 
-/// The tree loses what it had from the tile's first entry on: a partial tile is read again as it
+/// First truncates the tree to the tile's first entry, because a partial tile is read again as it
 /// grows.
 Outcome<Json> append_entries(Session& session, Question& question) {
   DAYMARK_TRY(const auto entries, read_tile(question));

@@ -1,4 +1,4 @@
-// Charters that are trusted, and orders and appeals that are proven under them.
+// Keeps the trusted charters, and verifies orders and appeals against them.
 #include "question.h"
 
 #include "daymark/base/hex.h"
@@ -53,8 +53,8 @@ Outcome<Json> trust_charter(Session& session, Question& question) {
   return append_charter(session, encoded);
 }
 
-/// PROTOCOL §2.2: of two amendments of one charter the first logged counts, so the page hands them
-/// in as the log has them.
+/// If a charter has two amendments, the one logged first counts (PROTOCOL §2.2). The page must
+/// therefore pass them in log order.
 Outcome<Json> take_amendment(Session& session, Question& question) {
   DAYMARK_TRY(const governor::OrderParts parts, question.message());
   DAYMARK_TRY(const order::ProvenOrder proven, session.prove(parts));

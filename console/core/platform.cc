@@ -1,4 +1,4 @@
-// What libsodium and libcrypto ask of an operating system, in a module that has none.
+// The operating system functions that libsodium and libcrypto need, which WebAssembly lacks.
 #include "platform.h"
 
 #include <algorithm>
@@ -8,7 +8,7 @@
 #include <sodium.h>
 #include <unistd.h>
 
-// The portable implementations are the only ones: there is nothing to choose at the start.
+// Only the portable implementations are linked, so there is nothing to select.
 int sodium_init() {
   return 0;
 }

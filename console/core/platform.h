@@ -11,7 +11,7 @@ class BrowserRandom final : public Random {
   void fill(MutableBytes out) override;
 };
 
-/// Gives libcrypto that source: it blinds even the verification of a signature.
+/// Makes libcrypto use BrowserRandom. It needs randomness for blinding, even to verify a signature.
 void seed_libcrypto();
 
 }  // namespace daymark::console

@@ -39,7 +39,7 @@ struct Session {
   /// Errors: errc::order_charter where none of the succession has this hash.
   [[nodiscard]] Result<const order::Charter*> charter(const Digest& hash) const;
 
-  /// The result views `parts`, and holds until the next order is judged. Errors: as above, those
+  /// The result points into `parts`, and is valid until the next call. Errors: as above, and those
   /// of order::prove_any.
   [[nodiscard]] Result<order::ProvenOrder> prove(const governor::OrderParts& parts);
 };
@@ -60,7 +60,7 @@ struct Question {
 
   /// {"refused": {"name", "text"}}.
   [[nodiscard]] Json refusal(const Failure& failure) const;
-  /// The value or its refusal, for lists in which each item stands for itself.
+  /// Returns the value or its refusal, for lists whose items can fail independently.
   [[nodiscard]] Json settle(Outcome<Json> answer) const;
 };
 

@@ -9,7 +9,7 @@ namespace {
 
 using governor::Taken;
 
-/// Steps of the chain that one search may compute: about a second.
+/// The most chain steps that one search may compute, which take about a second.
 constexpr std::size_t chain_steps_max = std::size_t{1} << 21U;
 
 class ChainSearch {
@@ -26,7 +26,7 @@ class ChainSearch {
     known_[end.count] = end.hash;
   }
 
-  /// `rising`: only sequences in the order of the log, which are few.
+  /// If `rising` is set, only the few sequences that follow the log's order are tried.
   bool search(const Taken& start, bool rising) {
     rising_ = rising;
     const bool enough = end_.count <= start.count + orders_.size();
@@ -36,7 +36,7 @@ class ChainSearch {
   [[nodiscard]] const std::vector<std::size_t>& path() const { return path_; }
 
  private:
-  /// Goes on from `at`, which fits.
+  /// Continues the search from `at`, which is consistent with the receipts.
   bool lead(const Taken& at) {
     if (at.count == end_.count) return true;
     const auto named = likely_.find(at.count + 1);

@@ -12,13 +12,13 @@
 
 namespace daymark::bundle {
 
-/// What a receipt says: the chain's value, and the order that it is about.
+/// From a receipt: the chain's value, and the order that it acknowledges.
 struct ChainMark {
   governor::Taken taken;
   Digest order{};
 };
 
-/// What there is to be brought into a sequence.
+/// The inputs of the search.
 struct ChainPieces {
   std::vector<governor::Taken> starts;  ///< where the chain may begin, the likeliest first
   std::vector<Digest> orders;           ///< in the order of the log, as most chips take them
@@ -31,8 +31,8 @@ struct FoundChain {
   std::vector<std::size_t> orders;
 };
 
-/// The orders that lead to `end`, each once at most. None where nothing does, or where too many
-/// receipts are missing to try all.
+/// Finds the sequence of orders that leads to `end`, using each at most once. Returns nothing if
+/// there is none, or if so many receipts are missing that the search gives up.
 [[nodiscard]] std::optional<FoundChain> find_chain(const governor::Taken& end,
                                                    const ChainPieces& pieces);
 

@@ -1,4 +1,4 @@
-// What the contents of orders say of charters and chips, whatever their kind.
+// Finds the charters and GPUs in the content of any kind of order.
 #pragma once
 
 #include <optional>
@@ -8,12 +8,12 @@
 
 namespace daymark::bundle {
 
-/// The charter that comes into force with an order of this kind; empty where none does. A view.
-/// Errors: those of the content's parser.
+/// Returns a view of the charter that such an order puts into force, or an empty view. Errors:
+/// those of the content's parser.
 [[nodiscard]] Result<ByteView> charter_in(order::OrderKind kind, ByteView content);
 
-/// `chip` among those that an order names, with its place in the chip's own stream. An enrolment is
-/// the first there. Errors: those of the content's parser.
+/// Finds `chip` among an order's targets, with the order's position in that GPU's own stream. An
+/// enrolment has the first position. Errors: those of the content's parser.
 [[nodiscard]] Result<std::optional<order::Target>> target_in(order::OrderKind kind,
                                                              ByteView content, const ChipId& chip);
 

@@ -1,4 +1,4 @@
-// What the statements of a bundle come to, for its one chip.
+// Summarises what a bundle shows about its GPU.
 #pragma once
 
 #include "daymark/bundle/verify.h"
@@ -6,11 +6,11 @@
 
 namespace daymark::bundle {
 
-/// That the chip obeyed the bundle's orders and no others. It rests on the chip's attestation, and
-/// has the time of it. Not shown for a bundle that was refused.
+/// The evidence that the GPU obeyed the bundle's orders and no others. It rests on the GPU's
+/// attestation, and has that attestation's time. It is "not shown" for a refused bundle.
 [[nodiscard]] evidence::Basis history_of(const BundleVerdict& verdict);
 
-/// That the bundle's orders and licence are in the public log; undated.
+/// The evidence that the bundle's orders and licence are in the public log. It is undated.
 [[nodiscard]] evidence::Basis publication_of(const BundleVerdict& verdict);
 
 }  // namespace daymark::bundle

@@ -9,7 +9,7 @@ namespace daymark::catalog {
 
 namespace {
 
-/// A total of a system, and what one chip or watt of it is called.
+/// A system total, with the names of the same quantity per chip and per watt.
 struct Quantity {
   Figure System::* total;
   const char* what;
@@ -21,8 +21,8 @@ struct Quantity {
   const char* watt_unit;
 };
 
-// "what" is that of check_system. A chip's units are a thousandth of a system's; a watt's, where
-// the system's power is in kilowatts, a millionth.
+// "what" matches the name in check_system. Units per chip are a thousandth of a system's. Units per
+// watt are a millionth, because a system's power is in kilowatts.
 constexpr std::array<Quantity, 4> quantities{
     {{&System::bf16_pflops, "dense BF16", "dense_bf16_pflops", "PFLOPS",
       "dense_bf16_tflops_per_chip", "TFLOPS", "dense_bf16_gflops_per_watt", "GFLOPS"},
@@ -46,7 +46,7 @@ TotalCheck check_of(const SystemCheck& system, const char* what) {
   return found == system.totals.end() ? TotalCheck{} : *found;
 }
 
-/// Figures that nothing recomputes: each system's, by `figure`.
+/// Makes a row of values that are not recomputed. `figure` returns each system's value.
 template <class Of>
 ComparedFigure plain(const char* name, const char* what, const char* unit,
                      const std::vector<const System*>& systems, const Of& of) {
@@ -87,7 +87,7 @@ System as_system(const Chip& chip) {
   return out;
 }
 
-/// A chip has no parts to check. `out` keeps the system that stands for it.
+/// A chip has no parts to check. `out` owns the one-chip system that represents it.
 Outcome<SystemCheck> check_entry(const Catalog& catalog, std::string_view name, Comparison& out) {
   DAYMARK_TRY(const NamedEntry entry, named_entry(catalog, name));
   if (entry.chip == nullptr) return check_system(catalog, entry.system->id);

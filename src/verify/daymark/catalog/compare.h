@@ -1,4 +1,5 @@
-// Systems side by side: published totals, the same from parts, and what one chip or watt gives.
+// Compares systems: their published totals, the totals computed from their parts, and the values
+// per chip and per watt.
 #pragma once
 
 #include <memory>
@@ -18,7 +19,7 @@ struct ComparedValue {
   /// The total recomputed from parts; empty for what can't be recomputed.
   TotalCheck check = {};
 
-  /// The published one, or that of the parts where none is.
+  /// The published value, or else the one computed from the parts.
   [[nodiscard]] Figure figure() const { return published ? published : check.computed; }
 };
 
@@ -29,7 +30,7 @@ struct ComparedFigure {
   std::string unit;  ///< "PFLOPS"
   std::vector<ComparedValue> values;
 
-  /// Whether one system's published total is not what its parts give.
+  /// True if any system's published total differs from the total of its parts.
   [[nodiscard]] bool is_disputed() const;
 };
 
@@ -47,7 +48,7 @@ struct Comparison {
 [[nodiscard]] Outcome<Comparison> compare_systems(const Catalog& catalog,
                                                   std::span<const std::string> ids);
 
-/// How many times the reference's figure a figure is; unknown where one of them is.
+/// Returns `figure` divided by `reference`, which is unknown if either is.
 [[nodiscard]] Figure times(const Figure& figure, const Figure& reference);
 
 /// A table for people: every figure, and as a multiple of the last system's.

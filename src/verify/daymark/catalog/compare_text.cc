@@ -59,7 +59,7 @@ std::string ratio_text(const Figure& ratio, const Phrasebook& say) {
   return ratio ? say(phrase::times, *ratio) : say(phrase::beside);
 }
 
-/// Both numbers of a total, and where the published one may come from.
+/// Describes the published and the computed total, and what may explain the published one.
 std::string dispute_of(const System& system, const ComparedFigure& row, const TotalCheck& check,
                        const Phrasebook& say) {
   std::string out =

@@ -1,4 +1,4 @@
-// Figures as people and programs read them.
+// Formats the catalogue's numbers as text and as JSON.
 #pragma once
 
 #include <string>
@@ -9,13 +9,13 @@
 
 namespace daymark::catalog {
 
-/// Four significant digits, and all before the point: "288.8", "124080".
+/// Keeps four significant digits, or all digits before the point: "288.8", "124080".
 [[nodiscard]] std::string short_number(double value);
 
 /// The same, or "not known".
 [[nodiscard]] std::string short_text(const Figure& figure);
 
-/// Nine significant digits: sums of decimal figures without their binary dust. Null for unknown.
+/// Rounds to nine significant digits, which hides floating-point error. Unknown becomes null.
 [[nodiscard]] nlohmann::ordered_json rounded_json(const Figure& figure);
 
 }  // namespace daymark::catalog

@@ -18,7 +18,7 @@ struct LicenceRequest {
   Figure hours;  ///< that each chip works; unknown where nobody said
 };
 
-/// The most that a licence allows; no limit where a figure is missing.
+/// The limits of a licence. A missing value means no limit.
 struct LicenceLimits {
   Figure chips;
   Figure hours;
@@ -30,7 +30,7 @@ struct LicenceLimits {
 
 enum class Inside { yes, no, undecided };
 
-/// One limit with what the request comes to.
+/// One limit, and the amount that the request needs.
 struct LimitCheck {
   std::string name;  ///< with its unit: "memory_gb"
   std::string what;  ///< "memory of all chips, GB"
@@ -46,9 +46,10 @@ struct LicenceVerdict {
   Inside inside = Inside::undecided;
 };
 
-/// Outside if one limit is passed or the chip was controlled; inside if all hold and it was free;
-/// undecided where a figure is missing or the chip was judged case by case. `day` as YYYY-MM-DD.
-/// Operations are the dense BF16 peak all the time: no job can do more.
+/// The verdict is "outside" if a limit is exceeded or the chip was controlled, and "inside" if all
+/// limits are met and it was not controlled. It is undecided if a value is missing or the chip was
+/// reviewed case by case. `day` is YYYY-MM-DD. Operations assume the dense BF16 peak for the whole
+/// time, which no job can exceed.
 [[nodiscard]] LicenceVerdict judge_request(const LicenceRequest& request,
                                            const LicenceLimits& limits,
                                            std::span<const ExportRule> rules, std::string_view day);

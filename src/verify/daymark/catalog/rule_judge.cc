@@ -65,8 +65,8 @@ Holds holds(const Threshold& threshold, const Figure& value) {
   return is_below == threshold.is_below ? Holds::yes : Holds::no;
 }
 
-/// "TPP 2368 < 4800": what is true of the chip, whether or not the rule wants it. Of a figure that
-/// is not known, what the rule wants: "density not known, rule: >= 3.2".
+/// Returns a true statement about the chip, such as "TPP 2368 < 4800", whether or not it meets the
+/// threshold. For an unknown value it shows the threshold: "density not known, rule: >= 3.2".
 std::string comparison_of(const Threshold& threshold, const Figure& value) {
   const bool is_below = value ? *value < threshold.value : threshold.is_below;
   return fmt::format("{} {} {} {:g}{}", name_of(threshold.metric),
@@ -80,7 +80,7 @@ RuleFinding find(const ExportRule& rule, const ChipMeasures& chip) {
     const auto measured = chip.find(threshold.metric);
     const Figure value = measured == chip.end() ? Figure{} : measured->second.value;
     const Holds one = holds(threshold, value);
-    // One threshold that fails decides, whatever the others would say.
+    // One threshold that is not met decides the result.
     if (one == Holds::no && out.holds != Holds::no) out = {&rule, Holds::no, {}};
     if (one == Holds::unknown && out.holds == Holds::yes) out.holds = Holds::unknown;
     if (out.holds == Holds::no && one != Holds::no) continue;
@@ -103,7 +103,7 @@ RuleFinding not_applied(const ExportRule& rule, std::string_view vendor) {
           false};
 }
 
-/// What the rules of one effect say together: one that holds is enough.
+/// Whether any rule with this effect matches.
 Holds any_holds(const std::vector<RuleFinding>& findings, RuleEffect effect) {
   Holds out = Holds::no;
   for (const RuleFinding& finding : findings) {

@@ -1,5 +1,5 @@
-// What a chip was under the rules of a day, and why. Arithmetic with published figures, not legal
-// advice.
+// Classifies a chip under the export rules of a date, with the reasons. This is arithmetic on
+// published specifications, not legal advice.
 #pragma once
 
 #include <map>
@@ -17,7 +17,7 @@ namespace daymark::catalog {
 /// A chip's figure as a rule measures it.
 struct MeasuredFigure {
   Figure value;
-  std::string arithmetic;  ///< "148 TFLOPS x 16 bit"; empty where nothing was computed
+  std::string arithmetic;  ///< "148 TFLOPS x 16 bit"; empty if nothing was computed
 };
 
 using ChipMeasures = std::map<ChipMetric, MeasuredFigure>;
@@ -27,7 +27,7 @@ using ChipMeasures = std::map<ChipMetric, MeasuredFigure>;
 
 enum class Standing { free, case_by_case, controlled, undecided };
 
-/// Whether a rule's thresholds hold; unknown where only missing figures could say.
+/// Whether a rule's thresholds are met. It is unknown if that depends on missing values.
 enum class Holds { no, yes, unknown };
 
 struct RuleFinding {
@@ -42,17 +42,18 @@ struct RuleVerdict {
   Standing standing = Standing::undecided;
   std::vector<RuleFinding> findings;  ///< of all rules in force that day
 
-  /// What decided: the first rule that controls the chip, or those that missing figures leave open,
-  /// or all that don't hold; for a controlled chip also what is judged case by case.
+  /// The rules that decided: the first one that controls the chip, or else those that missing
+  /// values leave open, or else all that do not match. For a controlled chip, it includes
+  /// case-by-case rules.
   [[nodiscard]] std::vector<RuleFinding> grounds() const;
 
   /// Whether a rule controls the chip, however an application for a licence would be reviewed.
   [[nodiscard]] Holds needs_licence() const;
 };
 
-/// A chip is free if no rule that controls holds; controlled if one does; and then judged case by
-/// case if a rule says so. Undecided where a figure that is not known could change that, and on
-/// days of which the rules say nothing.
+/// A chip is controlled if a controlling rule matches, and otherwise free. A controlled chip is
+/// reviewed case by case if such a rule matches too. The result is undecided if an unknown value
+/// could change it, or if no rule covers the date.
 [[nodiscard]] RuleVerdict judge_chip(std::span<const ExportRule> rules, const ChipMeasures& chip,
                                      std::string_view day);
 

@@ -80,7 +80,7 @@ nlohmann::ordered_json verdict_json(const RuleVerdict& verdict) {
   return out;
 }
 
-/// The day with the standing, and a line for each ground.
+/// Prints the date and the classification, and then one line for each deciding rule.
 std::string verdict_text(const RuleVerdict& verdict, Language language = Language::english) {
   const Phrasebook say = catalog_phrases(language);
   std::string out =
@@ -104,7 +104,7 @@ std::string grounds_text(const ChipStandings& one, Language language) {
   return out;
 }
 
-/// Operations have more digits than anybody reads.
+/// Uses an exponent for large numbers, such as counts of operations.
 std::string amount_text(const Figure& figure) {
   constexpr double widest = 1e9;
   return figure && *figure >= widest ? fmt::format("{:.4g}", *figure) : short_text(figure);

@@ -95,7 +95,7 @@ Outcome<std::vector<Threshold>> thresholds_in(const NamedTable& table) {
     if (!value || *value < 0) return table.wrong(errc::number_malformed, field::figure, column);
     out.push_back({threshold_columns.at(i).metric, threshold_columns.at(i).is_below, *value});
   }
-  // Whatever the chip: a line that says nothing would hold for all.
+  // A rule without thresholds would match every chip.
   if (out.empty()) return table.wrong(errc::catalog_rule, no_field, clause_column);
   return out;
 }
@@ -123,7 +123,7 @@ Outcome<ExportRule> rule_in(const NamedTable& table) {
   return out;
 }
 
-/// A number at the beginning of `text`, which it is taken from.
+/// Removes a number from the start of `text` and returns it.
 std::optional<unsigned> take_number(std::string_view& text) {
   unsigned out = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), out);

@@ -1,5 +1,5 @@
-// Export rules by date as data (data/catalog/README.md): the thresholds of each, read from a table.
-// rule_judge.h holds chips against them. Arithmetic, not legal advice.
+// Reads dated export rules and their thresholds from a table (data/catalog/README.md). rule_judge.h
+// applies them to chips. This is not legal advice.
 #pragma once
 
 #include <cstddef>
@@ -63,8 +63,8 @@ struct ExportRule {
 /// The days on which the rules changed, ascending.
 [[nodiscard]] std::vector<std::string> days_of_change(const std::vector<ExportRule>& rules);
 
-/// "2025-04-09", "2025/4/9" or the beginning of an RFC 3339 time as YYYY-MM-DD; empty for what is
-/// no day of the calendar.
+/// Converts "2025-04-09", "2025/4/9" or the start of an RFC 3339 time to YYYY-MM-DD. Returns an
+/// empty string for an invalid date.
 [[nodiscard]] std::string day_in(std::string_view text);
 
 }  // namespace daymark::catalog

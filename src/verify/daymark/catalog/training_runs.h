@@ -20,7 +20,7 @@ struct TrainingRun {
   Provenance from;
 };
 
-/// Reads training_runs.csv from the folder of a catalogue. Errors: those of load_catalog.
+/// Reads training_runs.csv from the directory of a catalogue. Errors: those of load_catalog.
 [[nodiscard]] Outcome<std::vector<TrainingRun>> load_training_runs(const std::string& folder);
 
 }  // namespace daymark::catalog

@@ -1,4 +1,4 @@
-// Text as tools print it and people save it.
+// Decodes evidence that was saved as text.
 #pragma once
 
 #include <optional>
@@ -11,8 +11,8 @@
 
 namespace daymark::evidence {
 
-/// Text without a byte-order mark; UTF-16, as PowerShell writes what it redirects, becomes UTF-8
-/// where it holds ASCII alone. Anything else comes back as it is.
+/// Removes a byte order mark. UTF-16, which PowerShell writes for redirected output, is converted
+/// if it contains only ASCII. Other content is returned unchanged.
 [[nodiscard]] std::string plain_text(ByteView content);
 
 /// Either alphabet, with or without padding, in one line or many.
@@ -22,7 +22,7 @@ namespace daymark::evidence {
 /// In one line or many, with "0x" before it or colons between bytes. Errors: errc::hex_malformed.
 [[nodiscard]] Result<std::vector<Byte>> from_any_hex(std::string_view text);
 
-/// What somebody saved as text, hexadecimal or base64; none where the content is something else.
+/// Decodes hexadecimal or base64 text. Returns nothing for other content.
 [[nodiscard]] std::optional<std::vector<Byte>> bytes_in_text(ByteView content);
 
 }  // namespace daymark::evidence

@@ -42,7 +42,8 @@ std::string measurement_name(const RimMeasurement& one) {
   return fmt::format("index {} (block {}) {}", one.index, one.index + 1, one.name);
 }
 
-/// A map or an array of CBOR: no character of text and no other form begins so.
+/// True for a CBOR map or array. Neither text nor any other supported format starts with such a
+/// byte.
 bool is_bare_cbor(ByteView content) {
   return !content.empty() && content.front() >= 0x80 && content.front() < 0xC0;
 }

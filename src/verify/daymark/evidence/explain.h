@@ -1,5 +1,5 @@
-// Evidence in words: every field of a report, of reference values or of a revocation answer, with
-// the place where it stands. Nothing here is verified.
+// Lists every field of a report, a reference value file or an OCSP response, with its position.
+// Nothing is verified here.
 #pragma once
 
 #include <cstdint>
@@ -37,9 +37,9 @@ struct Explanation {
 /// DER. Errors: those of parse_ocsp.
 [[nodiscard]] Result<Explanation> explain_ocsp(ByteView der);
 
-/// Whatever it is: a governor's attestation (governor_explain.h), a TPM's statement, key, signature
-/// or event log (tpm_explain.h), XML, DER, base64
-/// of DER, hexadecimal or raw report. Errors: those of each, errc::evidence_form.
+/// Detects the format: a governor's attestation (governor_explain.h); a TPM statement, key,
+/// signature or event log (tpm_explain.h); XML; DER, raw or in base64; or a report, raw or in
+/// hexadecimal. Errors: those of each format, errc::evidence_form.
 [[nodiscard]] Result<Explanation> explain_any(ByteView content);
 
 [[nodiscard]] std::string explanation_text(const Explanation& explanation);

@@ -25,7 +25,7 @@ std::unexpected<Error> bad_host(std::size_t device = 0) {
   return fail(errc::host_form, field::host_device, static_cast<std::uint32_t>(device));
 }
 
-/// Checks that an object has these members and no other.
+/// True if this is an object with no fields other than `names`.
 bool has_only(const json& object, std::span<const std::string_view> names) {
   if (!object.is_object()) return false;
   for (const auto& [name, value] : object.items()) {
@@ -42,7 +42,7 @@ Result<std::string> printable_text(const json& value, bool needed) {
   return plain ? Result<std::string>(text) : bad_host();
 }
 
-/// Printable ASCII; absent where the member is.
+/// Reads printable ASCII. A missing field gives an empty string unless it is `needed`.
 Result<std::string> host_text(const json& object, const char* name, bool needed) {
   const auto found = object.find(name);
   if (found == object.end()) return needed ? Result<std::string>(bad_host()) : std::string();
@@ -114,14 +114,14 @@ class HostJudge {
     return result;
   }
 
-  void tell(std::string_view name, std::string value) {
+  void add_fact(std::string_view name, std::string value) {
     out_.facts.push_back({std::string(name), std::move(value)});
   }
 
   Result<void> judge_all(const TimingHook& timing) {
     DAYMARK_TRY(const HostDescription description,
                 ground("form", parse_host_description(evidence_.description)));
-    tell_devices(description);
+    add_device_facts(description);
     DAYMARK_CHECK(judge_freshness(description));
     DAYMARK_CHECK(judge_voucher());
     if (timing) return ground("timing", timing(description));
@@ -129,15 +129,15 @@ class HostJudge {
     return ok();
   }
 
-  void tell_devices(const HostDescription& description) {
-    if (!description.host.empty()) tell("host", description.host);
-    tell("driver", description.driver);
+  void add_device_facts(const HostDescription& description) {
+    if (!description.host.empty()) add_fact("host", description.host);
+    add_fact("driver", description.driver);
     for (const std::string& serial : description.chassis)
-      tell("chassis", serial);
+      add_fact("chassis", serial);
     for (const ReportedDevice& one : description.devices) {
-      tell("device",
-           fmt::format("{} {} serial {} at {}, VBIOS {}", one.product, one.uuid,
-                       one.serial.empty() ? "not stated" : one.serial, one.pci, one.vbios));
+      add_fact("device",
+               fmt::format("{} {} serial {} at {}, VBIOS {}", one.product, one.uuid,
+                           one.serial.empty() ? "not stated" : one.serial, one.pci, one.vbios));
     }
   }
 
@@ -155,7 +155,7 @@ class HostJudge {
     if (!evidence_.signature.empty()) return judge_signature();
     out_.grounds.push_back({"signature", Finding::absent});
     settle(Verdict::undecided, Level::declared, Finding::unknown);
-    tell("worth", "L0: an unsigned file");
+    add_fact("worth", "L0: an unsigned file");
     return ok();
   }
 
@@ -171,11 +171,12 @@ class HostJudge {
     DAYMARK_TRY(const TpmKey key, ground("key", TpmKey::parse(*options_.key)));
     DAYMARK_CHECK(ground("signature", key.verify(evidence_.description, evidence_.signature)));
     settle(Verdict::genuine, Level::host_signed, Finding::held);
-    tell("worth", "L1: self-reported by the host's software, which root on the host can falsify");
+    add_fact("worth",
+             "L1: self-reported by the host's software, which root on the host can falsify");
     return ok();
   }
 
-  /// The quote's own questions, with the description as its challenge.
+  /// Verifies the quote, with the description's hash as its nonce.
   Result<void> judge_quote() {
     TpmQuoteOptions how = options_;
     const Digest commitment = host_commitment(evidence_.description);
@@ -199,9 +200,10 @@ class HostJudge {
       out_.reason = quote.reason;
       out_.genuine.reason = quote.reason;
     }
-    tell("worth", bound ? "L2: self-reported by a host with this TPM; the devices signed nothing, "
-                          "so a substituted device would not be detected"
-                        : "L1: stated by whoever holds this key");
+    add_fact("worth",
+             bound ? "L2: self-reported by a host with this TPM; the devices signed nothing, "
+                     "so a substituted device would not be detected"
+                   : "L1: stated by whoever holds this key");
     return ok();
   }
 

@@ -33,13 +33,14 @@ struct ReportedDevice {
 struct HostDescription {
   std::string host;  ///< a name; may be empty
   std::string driver;
-  std::vector<Byte> nonce;  ///< of the asker; may be empty
+  std::vector<Byte> nonce;  ///< of the caller; may be empty
   std::vector<ReportedDevice> devices;
   /// Serial numbers of the server. Firmware may state one for the system and one for its chassis.
   std::vector<std::string> chassis = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Errors: errc::host_form with the number of the device, errc::json_malformed. A UUID stands once.
+/// Each UUID must be unique. Errors: errc::host_form with the number of the device,
+/// errc::json_malformed.
 [[nodiscard]] Result<HostDescription> parse_host_description(ByteView content);
 /// The same, but it also accepts a host without devices.
 [[nodiscard]] Result<HostDescription> parse_any_host_description(ByteView content);
@@ -64,8 +65,9 @@ struct HostEvidence {
 /// Compares a timing fingerprint of the devices with what is described. Errors: errc::host_timing.
 using TimingHook = std::function<Result<void>(const HostDescription& description)>;
 
-/// Kind "host". `options.nonce` is compared with the description's own. The verdict is genuine
-/// where somebody named by the asker vouches, and its facts say what that is worth.
+/// Returns a verdict of kind "host". `options.nonce` is compared with the description's nonce. The
+/// verdict is genuine if a key that the caller trusts vouches for the description, and its facts
+/// say how much that proves.
 [[nodiscard]] EvidenceVerdict verify_host(const HostEvidence& evidence,
                                           const TpmQuoteOptions& options,
                                           const TimingHook& timing = {});

@@ -48,7 +48,7 @@ std::optional<AllowedPcr> pcr_of(std::string_view text) {
   return out;
 }
 
-/// Where a member's texts are kept as they are.
+/// Returns the list for a field whose strings are stored unchanged.
 std::vector<std::string>* list_of(std::string_view name, EvidencePolicy& policy) {
   const std::array<std::pair<std::string_view, std::vector<std::string>*>, 8> lists{
       {{"models", &policy.models},

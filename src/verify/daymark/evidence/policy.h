@@ -1,4 +1,5 @@
-// What a verifier's owner allows, beside what is genuine and known: a small JSON file.
+// The user's policy for evidence, a small JSON file that restricts which genuine devices are
+// allowed.
 #pragma once
 
 #include <array>
@@ -57,8 +58,8 @@ struct EvidencePolicy {
   std::vector<std::string> vbios;
   /// "single GPU", "multi GPU", "protected PCIe".
   std::vector<std::string> modes;
-  /// Questions that must be held: "freshness", "firmware identity", "revocation", "known",
-  /// "issuer", "event log".
+  /// The checks that must pass: "freshness", "firmware identity", "revocation", "known", "issuer",
+  /// "event log".
   std::vector<std::string> demand;
   /// Values that a TPM's PCR may have; each PCR that is listed must be quoted.
   std::vector<AllowedPcr> pcrs;
@@ -80,7 +81,7 @@ struct EvidencePolicy {
 /// errc::json_malformed; each about `file`.
 [[nodiscard]] Outcome<EvidencePolicy> read_policy(std::string_view text, std::string file = {});
 
-/// The same without words. Errors: as read_policy.
+/// Like read_policy, but the errors have no detail.
 [[nodiscard]] Result<EvidencePolicy> parse_policy(std::string_view text);
 
 }  // namespace daymark::evidence

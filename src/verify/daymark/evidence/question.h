@@ -1,4 +1,4 @@
-// What somebody asks of evidence: at which time, in answer to what, and what is trusted.
+// The inputs for verifying evidence: the time, the nonce, and what is trusted.
 #pragma once
 
 #include <map>
@@ -15,7 +15,7 @@
 
 namespace daymark::evidence {
 
-/// The number that an asker drew, 8 to 64 bytes: whoever answers it did so afterwards.
+/// A random nonce of 8 to 64 bytes from the caller. Evidence that contains it was made afterwards.
 class Challenge {
  public:
   static constexpr std::size_t least = 8;
@@ -34,7 +34,7 @@ class Challenge {
   std::vector<Byte> bytes_;
 };
 
-/// What stands in files of its own beside a TPM's raw statement, or a host's description.
+/// The separate files that accompany a raw TPM statement or a host description.
 struct TpmParts {
   std::vector<Byte> signature;
   std::vector<Byte> pcrs;                  ///< any form of parse_pcr_values
@@ -42,15 +42,15 @@ struct TpmParts {
   std::optional<std::vector<Byte>> quote;  ///< over a host's description
 };
 
-/// What only a governor's attestation is asked.
+/// Options that apply only to a governor's attestation.
 struct GovernorQuestion {
-  std::optional<ChipId> chip;                 ///< whom the asker means, in place of a key
+  std::optional<ChipId> chip;                 ///< whom the caller means, in place of a key
   std::optional<Millis> age_most;             ///< by its own clock
   std::optional<VerifyingKey> submodule_key;  ///< who signed tokens among the submodules
   std::map<std::string, Challenge> submodule_challenges;  ///< in place of those that follow
 };
 
-/// Empty members are not judged. It must outlive no verdict.
+/// Empty fields are not checked. Verdicts do not refer to the question.
 struct Question {
   UnixMillis as_of;
   std::optional<Challenge> challenge;

@@ -39,7 +39,7 @@ TpmQuoteOptions quote_options(const Question& question) {
   return out;
 }
 
-/// The statement with what stands apart.
+/// Combines the statement with its separate files.
 Outcome<TpmQuoteEvidence> gather(ByteView statement, const std::string& name,
                                  const TpmParts& parts) {
   DAYMARK_TRY(TpmQuoteEvidence out, about(parse_tpm_file(statement), name));
@@ -189,7 +189,7 @@ Outcome<Verdicts> Verifier::judge_references(const NamedContent& file,
   return Verdicts{verify_reference({file.name, references_.verify(file.content)}, how)};
 }
 
-/// Reports answer 32 bytes.
+/// A report's nonce has 32 bytes.
 Outcome<Verdicts> Verifier::judge_reports(const NamedContent& file,
                                           const Question& question) const {
   VerifyOptions how = report_options(question);

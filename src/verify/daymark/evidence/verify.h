@@ -1,4 +1,4 @@
-// One door for evidence of every kind: what a file is, and what it proves.
+// One entry point for evidence of every kind: what a file is, and what it proves.
 //
 //   Question question;
 //   question.as_of = now;
@@ -16,7 +16,7 @@
 
 namespace daymark::evidence {
 
-/// Who says something in a file.
+/// The source of a file of evidence.
 enum class EvidenceKind : unsigned char {
   nvidia,      ///< accelerators and switches: reports, alone or in JSON
   references,  ///< their maker, of measurements: SWID
@@ -27,7 +27,7 @@ enum class EvidenceKind : unsigned char {
   governor,    ///< an attestation, alone or with submodules
 };
 
-/// What the file begins as; none where it is no evidence. Proves nothing.
+/// Detects the kind from the start of a file, or returns nothing. It verifies nothing.
 [[nodiscard]] std::optional<EvidenceKind> kind_of(ByteView content);
 
 /// The bytes of a statement, token or CoRIM that somebody saved as hexadecimal or base64; any other
@@ -40,15 +40,15 @@ struct NamedContent {
   std::optional<EvidenceKind> kind = std::nullopt;  ///< whoever knows it; else by kind_of
 };
 
-/// Holds the built-in roots, and remembers verified chains. Safe from several threads.
+/// Holds the built-in roots, and remembers verified chains. Thread-safe.
 class Verifier {
  public:
-  /// Errors: errc::chain_* where the library lacks what it takes.
+  /// Errors: errc::chain_* if OpenSSL lacks a required algorithm.
   [[nodiscard]] static Result<Verifier> create();
 
-  /// A verdict for each device of the file; one verdict "refused" where its form is broken. Errors,
-  /// for questions that can't be asked of this kind: errc::challenge_report, errc::verifying_key;
-  /// those of the TPM's parts.
+  /// Returns one verdict for each device in the file, or one refusal if the file is malformed.
+  /// Errors, if the question does not suit this kind of evidence: errc::challenge_report,
+  /// errc::verifying_key, and those of the TPM's parts.
   [[nodiscard]] Outcome<std::vector<EvidenceVerdict>> verify(const NamedContent& file,
                                                              const Question& question) const;
 

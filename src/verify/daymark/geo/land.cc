@@ -39,7 +39,7 @@ void add_raster_ring(const BorderRing& ring, Crossings& out) {
   RasterPoint from = point_of(ring.front());
   for (std::size_t i = 1; i <= ring.size(); ++i) {
     RasterPoint to = point_of(ring[i % ring.size()]);
-    // Followed across the 180th meridian, so that no edge runs around the Earth.
+    // Unwraps the longitude at the 180th meridian, so that no edge runs around the Earth.
     to.x -= turn_steps * std::round((to.x - from.x) / turn_steps);
     add_edge(from, to, out);
     from = to;

@@ -1,4 +1,4 @@
-// Where there is land, roughly: for guesses and drawings, never for verdicts.
+// A coarse land mask for estimates and maps. Verdicts never use it.
 #pragma once
 
 #include <cstdint>

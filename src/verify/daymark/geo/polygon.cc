@@ -27,7 +27,7 @@ constexpr double edge_most_degrees = 0.1;
 constexpr double vertex_units = 1e5;
 constexpr int nesting_most = 6;
 constexpr std::size_t shown_name_bytes = 60;
-/// What maps have beside areas: markers and roads.
+/// Geometries without an area, such as markers and roads.
 constexpr std::array<std::string_view, 4> without_area{"Point", "MultiPoint", "LineString",
                                                        "MultiLineString"};
 

@@ -1,4 +1,4 @@
-// Areas that a user brings along: polygons in GeoJSON (RFC 7946).
+// Reads a user's areas from GeoJSON polygons (RFC 7946).
 #pragma once
 
 #include <string>
@@ -13,7 +13,7 @@
 namespace daymark::geo {
 
 /// Each polygon of a Polygon, MultiPolygon, Feature, FeatureCollection or GeometryCollection, with
-/// its holes; geometries without an area are passed over, unless there is nothing else. Edges are
+/// its holes; geometries without an area are skipped, unless there is nothing else. Edges are
 /// straight in longitude and latitude (RFC 7946 §3.1.1), so long ones are divided until great
 /// circles follow them within 2 m. Of the two sides of a polygon the smaller one is meant. Errors:
 /// errc::polygon_malformed, errc::json_malformed.

@@ -11,11 +11,12 @@ namespace daymark::locate {
 
 namespace {
 
-// So few nodes are hidden at a time that the others know nearly as much as all of them.
+// Folds are small, so that hiding one removes little information.
 constexpr std::size_t fold_size = 6;
 constexpr std::size_t folds_least = 5;
 constexpr std::size_t folds_most = 12;
-// Ranks that calibrate one fold: 36 of 39 are exactly nine tenths of one more, 20 are half.
+// The number of ranks that calibrate one fold. With 39, the 90% and 50% quantiles are exactly the
+// 36th and the 20th.
 constexpr std::size_t ranks_of_fold = 39;
 constexpr double metres_in_km = 1000;
 

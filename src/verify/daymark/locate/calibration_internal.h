@@ -14,8 +14,8 @@
 
 namespace daymark::locate {
 
-/// One node to be placed, while the nodes of one fold are hidden. The task without a fold gives the
-/// estimate; those with one give ranks by which estimates of that fold are calibrated.
+/// Locates one node while the nodes of one fold are hidden. The task without a fold gives the
+/// estimate. The others give the ranks that calibrate their fold's estimates.
 struct CalibrationTask {
   std::size_t node = 0;
   std::optional<std::size_t> fold;
@@ -28,10 +28,10 @@ struct CalibrationPlan {
   [[nodiscard]] std::size_t fold_of(std::size_t node) const { return node % folds; }
 };
 
-/// Nobody's own place, nor that of its fold, takes part in how its estimate is made or calibrated.
+/// A node's estimate and calibration never use its own location or those of its fold.
 [[nodiscard]] CalibrationPlan plan_calibration(const SoftModel& model);
 
-/// What came of one task; `known` is false where nobody timed the node.
+/// The result of one task. `known` is false if no landmark measured the node.
 struct CalibrationResult {
   bool known = false;
   double rank = 1;
@@ -44,8 +44,8 @@ using CalibrationResults = std::vector<CalibrationResult>;
 [[nodiscard]] CalibrationResult run_task(const SoftModel& model, const CalibrationPlan& plan,
                                          std::size_t task);
 
-/// The rank below which `share` of further ones lie, given these: the ceil((n+1) share)-th least,
-/// or 1 if there is none.
+/// Returns the rank that `share` of future ranks will be below: the ceil((n+1) share)-th smallest
+/// of `ranks`, or 1 if there are too few.
 [[nodiscard]] double conformal_rank(std::vector<double> ranks, double share);
 
 [[nodiscard]] EstimateTally tally_estimates(const DelayMatrix& matrix, const SoftModel& model,

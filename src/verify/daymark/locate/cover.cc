@@ -37,7 +37,7 @@ std::size_t ConflictGraph::search(std::size_t limit) {
   const auto [node, degree] = busiest();
   if (degree == 0) return 0;
   if (limit == 0 || ++steps_ > steps_max) return limit + 1;
-  // Without the node, all its neighbours are needed; with it, one.
+  // A cover has either the node or all of its neighbours.
   ++gone_[node];
   std::size_t best = 1 + search(limit - 1);
   --gone_[node];

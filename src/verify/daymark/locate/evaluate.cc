@@ -20,7 +20,7 @@ namespace {
 
 constexpr double metres_each_km = 1000;
 constexpr std::string_view excluded_code = "CN";
-// Declared there, a node is left out of the figure about exclusion, whatever the borders say.
+// Nodes declared in these countries are left out of the exclusion metric, whatever the borders say.
 constexpr std::array<std::string_view, 4> left_out_codes{"CN", "HK", "MO", "TW"};
 
 bool is_left_out(std::string_view country) {
@@ -40,7 +40,7 @@ struct Asked {
   bool lies_in = false;
 };
 
-/// What came of one node.
+/// The results for one node.
 struct NodeResult {
   bool judged = false;
   bool refuted = false;
@@ -124,7 +124,8 @@ class Evaluator {
     return matrix_.nodes.nodes()[node].place;
   }
 
-  /// Around each place and twice the radius beside it, in a direction that changes with the node.
+  /// For each radius, returns a circle around the node and one that is two radii away, in a
+  /// direction that varies by node.
   [[nodiscard]] std::vector<Asked> zones_about(std::size_t node) const {
     const geo::LatLon place = place_of_node(node);
     const double azimuth = std::fmod(77.0 + 137.5 * static_cast<double>(node), 360) - 180;
@@ -143,7 +144,7 @@ class Evaluator {
     return out;
   }
 
-  /// One verdict as a user would get it, with its time.
+  /// Computes and times one verdict, as a user would get it.
   [[nodiscard]] Outcome<geo::Finding> ask(const std::vector<Measurement>& used,
                                           const geo::Zone& zone, NodeResult& out) const {
     const double start = thread_ms();

@@ -26,7 +26,7 @@ struct EvaluateRequest {
   bool estimates = true;    // also the soft estimate and the size of the region
 };
 
-/// Whether a question is asked of a zone that holds the node, or of one that may not.
+/// How a test zone is chosen: around the node, beside it, or as a country.
 enum class ZoneKind { around, beside, country };
 
 /// The verdicts about one kind of zone over all nodes. The truth is the declared place.
@@ -61,7 +61,7 @@ struct Spread {
   std::size_t count = 0;
 };
 
-/// What became of the soft estimates, which grant nothing.
+/// The accuracy of the estimates, which never decide a verdict.
 struct EstimateTally {
   Spread error_km;
   Spread nearest_km;  // error of the guess "where the quickest landmark is"

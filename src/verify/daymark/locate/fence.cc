@@ -14,7 +14,8 @@ namespace daymark::locate {
 
 namespace {
 
-// Discs that touch the edge can be searched for ever; given up, they count as too large.
+// The search may never end for a disc that touches the zone's edge. If it gives up, the disc counts
+// as too large.
 constexpr geo::CellBudget search_most{3000};
 constexpr std::size_t limits_max = 8;    // of a choice: what a licence can hold
 constexpr std::size_t choices_max = 8;   // of a fence
@@ -74,7 +75,7 @@ double chance_of(std::span<const double> chances, std::size_t needed) {
   return std::accumulate(count.begin() + static_cast<std::ptrdiff_t>(needed), count.end(), 0.0);
 }
 
-/// Nearest first, by what a chip at the site usually waits.
+/// Sorts the beacons by their usual round trip from the site, fastest first.
 std::vector<std::size_t> beacons_near(const FenceFacts& facts, std::size_t site) {
   std::vector<std::size_t> out(facts.task().beacons.size());
   std::iota(out.begin(), out.end(), std::size_t{0});
@@ -84,7 +85,7 @@ std::vector<std::size_t> beacons_near(const FenceFacts& facts, std::size_t site)
   return out;
 }
 
-/// Of each operator the beacon that proves the zone for the site most often by itself.
+/// For each operator, returns the beacon that most often proves the zone for the site by itself.
 std::vector<std::size_t> lone_beacons(const FenceFacts& facts, std::size_t site) {
   std::map<std::string, std::pair<double, std::size_t>> best;
   for (std::size_t beacon = 0; beacon < facts.task().beacons.size(); ++beacon) {
@@ -169,7 +170,7 @@ class FenceCompiler {
     return best;
   }
 
-  /// f + 1 of beacons each of which proves the zone by itself.
+  /// Chooses f + 1 beacons, each of which proves the zone by itself.
   [[nodiscard]] std::optional<FenceChoice> lone_choice(std::size_t site) const {
     FenceChoice out;
     out.needed = std::size_t{task_.faults} + 1;
@@ -196,14 +197,14 @@ class FenceCompiler {
   /// The usual delays times the greatest factor that is still sound.
   [[nodiscard]] std::optional<FenceChoice> widest(std::span<const std::size_t> beacons,
                                                   std::size_t needed, std::size_t site) const {
-    // Shorter limits than usual leave no place in common sooner or later: that is no bar to going
-    // wider, but what is emitted must have one.
+    // Limits that are too short leave no common location. The search may pass through such limits,
+    // but its result must have a location.
     const auto bounded = [&](double factor) {
       return all_sets(scaled(beacons, needed, site, factor), task_, [](geo::Ground ground) {
         return ground == geo::Ground::wholly_inside || ground == geo::Ground::refuted;
       });
     };
-    // A fence that the usual delay does not keep is of no use.
+    // A geofence is useless if the usual delay exceeds its limits.
     double low = 1;
     double high = 6;
     if (!bounded(low)) return std::nullopt;
@@ -220,7 +221,7 @@ class FenceCompiler {
   const FenceTask& task_;
 };
 
-/// Chooses posts one after the other.
+/// Chooses beacon locations one at a time.
 class FencePlanner {
  public:
   FencePlanner(const FenceFacts& facts, double cost) : task_(facts.task()), cost_(cost) {
@@ -253,7 +254,8 @@ class FencePlanner {
     return is_open(site) && km <= site.missing.within_km;
   }
 
-  /// The open site at which a post serves most chips; past the end if none is open.
+  /// Returns the unserved site at which beacons would serve most GPUs, or the end index if there is
+  /// none.
   [[nodiscard]] std::size_t next_post() const {
     std::size_t best = task_.sites.size();
     double most = -1;

@@ -60,8 +60,8 @@ struct SiteDelay {
   double rtt_ms = 0;
 };
 
-/// What a fence is compiled from. The zone's edge is judged at `speed`, which is that of light
-/// wherever somebody else may own the path.
+/// The inputs for compiling a geofence. Distances are bounded with `speed`, which must be that of
+/// light if someone else may control the path.
 struct FenceTask {
   geo::Zone zone;
   std::vector<FenceBeacon> beacons;
@@ -81,15 +81,15 @@ struct FenceTask {
                                                                 const FenceTask& task,
                                                                 const std::string& subject);
 
-/// Whether every set of limits that satisfies the choice proves the zone: for each `needed` of them
-/// and any `faults` operators struck out, the other discs lie in the zone and have a place in
-/// common. At most 8 limits.
+/// True if every way to satisfy the choice proves the zone. For each set of `needed` limits, with
+/// any `faults` operators removed, the remaining discs must overlap, and only inside the zone. A
+/// choice has at most 8 limits.
 [[nodiscard]] bool is_sound(const FenceChoice& choice, const FenceTask& task);
 
-/// What is missing at a site that the fence would fail.
+/// The beacons that a site lacks.
 struct MissingBeacons {
   std::size_t operators = 0;  // further ones that are needed
-  double within_km = 0;       // of the site; 0 and `possible` false where none would do
+  double within_km = 0;       // of the site; 0 and `possible` false if none would do
   double rtt_ms = 0;          // and that must be answered within
   bool possible = false;
 };
@@ -107,7 +107,7 @@ struct CompiledFence {
   std::vector<FenceChoice> choices;  // at most 8, each sound
   std::vector<SiteFence> sites;
 
-  /// Whether it asks for anything, and honest chips at every site pass often enough.
+  /// True if the geofence is not empty, and honest GPUs at every site pass it often enough.
   [[nodiscard]] bool holds() const;
 };
 
@@ -128,7 +128,7 @@ struct SitePlan {
   std::size_t site = 0;
   double depth_km = 0;
   MissingBeacons missing;
-  std::optional<std::size_t> post;  // that serves it; none where nothing is missing or helps
+  std::optional<std::size_t> post;  // that serves it; none if nothing is missing or helps
   double cost = 0;                  // its share of the post's cost, by chips
 };
 
@@ -138,13 +138,13 @@ struct FencePlan {
   double cost = 0;
 };
 
-/// Where beacons would have to stand so that the sites can be proven inside the zone; posts are
-/// chosen at sites, the one that serves most chips first. Errors: those of compile_fence.
+/// Plans where beacons are needed to prove that the sites are inside the zone. They are placed at
+/// sites, starting with the one that serves most GPUs. Errors: those of compile_fence.
 [[nodiscard]] Outcome<FencePlan> plan_fence(const FenceTask& task, const PathLaw& law,
                                             double cost_of_beacon);
 
-/// The member "fence" of a batch's terms (docs/reference/http-api.md); "null" for one that does not
-/// hold.
+/// Returns the field "fence" of a batch's terms (docs/reference/http-api.md), or "null" unless
+/// fence.holds().
 [[nodiscard]] std::string terms_of(const CompiledFence& fence, const FenceTask& task);
 
 [[nodiscard]] std::string to_json(const CompiledFence& fence, const FenceTask& task);

@@ -14,7 +14,8 @@ namespace {
 
 constexpr double depth_most_km = 5000;
 constexpr double depth_step_km = 0.1;
-// A disc that touches the edge can be searched for ever; given up, it counts as too large.
+// The search may never end for a disc that touches the zone's edge. If it gives up, the disc counts
+// as too large.
 constexpr geo::CellBudget depth_search_most{1500};
 
 bool disc_lies_in(const geo::Zone& zone, geo::LatLon centre, double km) {
@@ -23,7 +24,7 @@ bool disc_lies_in(const geo::Zone& zone, geo::LatLon centre, double km) {
   return region && region->decide(zone, depth_search_most).verdict == geo::Verdict::inside;
 }
 
-/// Of the time that an honest chip may fail, each of f + 1 beacons gets its part.
+/// The allowed failure rate is divided equally among f + 1 beacons.
 double share_of_each(const FenceTask& task) {
   return 1 - task.fail_most / (task.faults + 1.0);
 }

@@ -1,4 +1,4 @@
-// Parts that compiling and planning share.
+// Helpers shared by the geofence compiler and the beacon planner.
 #pragma once
 
 #include <map>
@@ -7,7 +7,8 @@
 
 namespace daymark::locate {
 
-/// The least of `ascending` that `share` of them do not exceed; infinite of nothing.
+/// Returns the smallest value that `share` of the values do not exceed, or infinity if there are
+/// none.
 [[nodiscard]] double quantile(const std::vector<double>& ascending, double share);
 
 /// What a governor adds to a round trip for the age of its receipt, at most.
@@ -29,14 +30,14 @@ class FenceFacts {
 
   [[nodiscard]] const FenceTask& task() const { return task_; }
 
-  /// How often a chip keeps the limit: its round trip as measured, else by the law, and what the
-  /// governor takes off for the movement that a receipt's age allows.
+  /// The share of the time that a GPU meets the limit. It uses measured round trips, or else the
+  /// path model, and allows for movement during a receipt's age.
   [[nodiscard]] double share_within(const FenceLeg& leg, double limit_ms) const;
 
-  /// The least limit that the chip keeps so often.
+  /// The smallest limit that the GPU meets for this share of the time.
   [[nodiscard]] double limit_ms(const FenceLeg& leg, double share) const;
 
-  /// The limit that a chip needs of a beacon which stands up to `km` away, wherever.
+  /// The limit that a GPU needs for a new beacon anywhere within `km`.
   [[nodiscard]] double new_limit_ms(double km, double share) const;
 
   [[nodiscard]] bool is_measured(const FenceLeg& leg) const { return measured_.contains(leg); }
@@ -67,7 +68,7 @@ class FenceFacts {
 /// is not surely inside.
 [[nodiscard]] double depth_km(const geo::Zone& zone, geo::LatLon place);
 
-/// What one site lacks until f + 1 operators near it prove the zone, each alone.
+/// The beacons that a site still needs, so that f + 1 nearby operators each prove the zone alone.
 [[nodiscard]] MissingBeacons missing_at(const FenceFacts& facts, std::size_t site);
 
 /// Errors: errc::locate_fence_site.

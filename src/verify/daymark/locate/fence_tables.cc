@@ -18,7 +18,7 @@ constexpr double chips_most = 1e9;
 constexpr double delay_most_ms = 1e6;
 constexpr std::size_t site_delays_most = 1'000'000;
 
-/// Where the name stands, or past the end.
+/// Returns the index of the name, or the size of the list.
 template <class Named>
 std::size_t position_of(const std::vector<Named>& list, std::string_view id) {
   return static_cast<std::size_t>(std::ranges::find(list, id, &Named::id) - list.begin());
@@ -65,7 +65,7 @@ Outcome<void> read_placed(NamedTable& table, const Take& take) {
   return seen.empty() ? refuse(errc::locate_table_empty, table.subject()) : Outcome<void>{};
 }
 
-/// The round trip of a row; none where nothing answered.
+/// The round trip of a row; none if nothing answered.
 Outcome<std::optional<SiteDelay>> site_delay_in(const NamedTable& table, const FenceTask& task) {
   const std::size_t site = position_of(task.sites, table.cell(site_column));
   const std::size_t beacon = position_of(task.beacons, table.cell(beacon_column));
@@ -106,7 +106,7 @@ Outcome<std::vector<FenceSite>> parse_sites(std::string_view text, const std::st
   DAYMARK_CHECK(read_placed(table, [&](Placed one) {
     const auto chips = table.number(last_column);
     out.push_back({std::move(one.id), one.place, chips.value_or(0)});
-    // "1,234" beside semicolons is no site of one chip and a quarter.
+    // In a table with semicolons, "1,234" must not be read as 1.234 GPUs.
     const bool is_count = chips && *chips > 0 && *chips <= chips_most;
     return is_count && *chips == std::floor(*chips);
   }));

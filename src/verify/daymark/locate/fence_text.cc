@@ -80,7 +80,8 @@ std::string to_json(const CompiledFence& fence, const FenceTask& task) {
   out["zone"] = task.zone.describe();
   out["speed_km_per_ms"] = task.speed.km_per_ms;
   out["holds"] = fence.holds();
-  // What honest chips would fail is shown, but not under the name by which terms take it.
+  // A geofence that honest GPUs would fail is not printed as "fence", so that it cannot be used in
+  // terms by mistake.
   out["fence"] = fence.holds() ? fence_json(fence, task) : FenceJson();
   if (!fence.holds()) out["refused"] = fence_json(fence, task);
   out["sites"] = FenceJson::array();

@@ -12,7 +12,7 @@ namespace daymark::locate {
 
 namespace {
 
-/// What the tables can hold: commas and line ends separate cells there.
+/// Makes text safe for a cell, in which commas and line ends would be separators.
 std::string cell_of(std::string_view text) {
   std::string out(text);
   std::ranges::replace_if(out, [](char c) { return c == ',' || c == '\n' || c == '\r'; }, ' ');

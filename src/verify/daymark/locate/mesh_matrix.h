@@ -1,4 +1,4 @@
-// What beacons' meshes say of one another, as the tables that the rest of this module reads.
+// Converts the beacons' measurements of each other into node and delay tables.
 #pragma once
 
 #include <span>
@@ -10,10 +10,10 @@
 
 namespace daymark::locate {
 
-/// One node for each beacon (its operator stands where a city would) and one delay for each pair in
-/// which a peer timed the beacon of a mesh: the least of all meshes, since delay only adds. The
-/// indices of the meshes are those of `beacons`. Errors: errc::locate_node_duplicate where two
-/// beacons have one name.
+/// Makes one node for each beacon, with its operator as the city, and one delay for each measured
+/// pair. It takes the smallest delay in any mesh, because noise only adds delay. The meshes'
+/// indexes refer to `beacons`. Errors: errc::locate_node_duplicate if two beacons have the same
+/// name.
 [[nodiscard]] Outcome<DelayMatrix> matrix_of(std::span<const ranging::VerifiedMesh> meshes,
                                              std::span<const order::BeaconEntry> beacons);
 

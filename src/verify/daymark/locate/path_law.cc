@@ -12,7 +12,7 @@ namespace daymark::locate {
 namespace {
 
 constexpr std::array<double, 5> law_edges_km{50, 200, 600, 1500, 4000};
-// With fewer rows a bin borrows the whole list of a longer one.
+// A bin with fewer rows uses the rows of a bin for longer paths.
 constexpr std::size_t rows_needed = 20;
 
 double glass_ms(double km) {

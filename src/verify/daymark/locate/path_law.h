@@ -9,8 +9,8 @@
 
 namespace daymark::locate {
 
-/// Delays as multiples of what glass along the shortest line and half a millisecond would take, by
-/// length of path. What was measured between data centres says little about other paths.
+/// Models delays by path length, as multiples of the time in fibre along the shortest line plus
+/// half a millisecond. Measurements between data centres say little about other paths.
 class PathLaw {
  public:
   /// Every row counts once.

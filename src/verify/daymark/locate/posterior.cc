@@ -16,14 +16,14 @@ namespace {
 constexpr double sphere_km = 6371.0088;
 constexpr double farthest_km = 20'100;
 constexpr std::size_t bins = 7;
-// Lengths of path where one bin ends and the next begins, and where its figures are taken to hold.
+// The path lengths at the edges of the bins, and at their centres.
 constexpr std::array<double, bins - 1> bin_edges_km{30, 100, 300, 1000, 3000, 8000};
 constexpr std::array<double, bins> bin_centres_km{12, 60, 180, 550, 1800, 5000, 12'000};
 constexpr double smallest_reach_m = 4000;
 constexpr double same_town_km = 20;
 constexpr geo::CellBudget first_cells{300};
 
-/// What glass along the shortest line and a little access take.
+/// The round trip in fibre along the shortest line, plus a small access delay.
 double base_ms(double km) {
   return 0.5 + 2 * km / fiber.km_per_ms;
 }
@@ -105,7 +105,7 @@ double Posterior::area_km2(double rank) const {
   return area;
 }
 
-/// What one target's delays say about any place.
+/// The likelihood of each location, given one target's delays.
 class SoftView {
  public:
   SoftView(const SoftModel& model, std::size_t target, const std::vector<bool>& hidden)
@@ -127,7 +127,7 @@ class SoftView {
     return out;
   }
 
-  /// Of the cell's centre, or of the likeliest landmark in it.
+  /// Evaluates the cell's centre, or the likeliest landmark in the cell.
   [[nodiscard]] double log_density(const geo::Cell& cell) {
     double best = log_density(cell.direction);
     for (const Site& site : sites_) {
@@ -154,7 +154,7 @@ class SoftView {
     sites_.resize(std::min(sites_.size(), model_.settings_.landmarks));
   }
 
-  /// How much longer than the law each landmark j sees each landmark i.
+  /// Computes how far the delay from each landmark j to each landmark i exceeds the model.
   void learn() {
     const std::size_t count = sites_.size();
     excess_.assign(count * count, 0);
@@ -185,12 +185,12 @@ class SoftView {
     return settings.trust * sum + std::log(clump) + std::log(land);
   }
 
-  /// The quickest landmarks say most.
+  /// The landmarks with the shortest delays get the most weight.
   [[nodiscard]] double weight_of_rank(std::size_t j) const {
     return std::exp(-static_cast<double>(j) / model_.settings_.fade);
   }
 
-  /// What one landmark sees beyond what is expected, and how far it may be off.
+  /// One landmark's residual delay, and its uncertainty.
   struct Rest {
     double rest = 0;
     double variance = 1;
@@ -213,7 +213,7 @@ class SoftView {
             weight_of_rank(j)};
   }
 
-  /// Of all delays together, whatever the target adds to all of them.
+  /// The joint likelihood of all delays, allowing for an offset that is common to them.
   [[nodiscard]] double log_likelihood() {
     const SoftSettings& settings = model_.settings_;
     double push = 0;
@@ -234,7 +234,7 @@ class SoftView {
     return sum;
   }
 
-  /// Between the bins' centres by the logarithm of the length.
+  /// Interpolates between the bins' centres by the logarithm of the length.
   [[nodiscard]] std::pair<double, double> law_at(double km) const {
     const double clamped = std::clamp(km, bin_centres_km.front(), bin_centres_km.back());
     std::size_t i = 0;
@@ -313,8 +313,9 @@ class Refinement {
   std::vector<Piece> done_;
 };
 
-/// The places that glass allows if as few landmarks as possible are wrong.
-std::optional<geo::RegionShape> glass_region(const std::vector<geo::Disc>& discs) {
+/// All locations that are reachable at the speed of light in fibre, if as few landmarks as possible
+/// are wrong.
+std::optional<geo::RegionShape> fibre_region(const std::vector<geo::Disc>& discs) {
   for (std::uint32_t faults = 0; faults <= 8 && faults < discs.size(); ++faults) {
     const auto region = geo::Region::of(discs, faults);
     auto shape = region ? region->measure(first_cells) : std::nullopt;
@@ -376,7 +377,7 @@ SoftModel::Law SoftModel::law_without(std::size_t target, const std::vector<bool
     sum[bin] += excess_[pair];
     squares[bin] += square(excess_[pair]);
   }
-  // A few pairs' worth of a plain belief, so that no bin is empty.
+  // A prior with the weight of a few pairs, so that no bin is empty.
   constexpr double belief = 3;
   constexpr double believed_mean = 0.7;
   constexpr double believed_deviation = 0.6;
@@ -395,7 +396,7 @@ std::optional<Posterior> SoftModel::posterior(std::size_t target,
                                               const std::vector<bool>& hidden) const {
   SoftView view(*this, target, hidden);
   if (view.empty()) return std::nullopt;
-  const auto shape = glass_region(view.discs());
+  const auto shape = fibre_region(view.discs());
   if (!shape) return std::nullopt;
   Refinement refinement(view);
   for (const geo::Cell& cell : shape->cells)

@@ -17,7 +17,7 @@
 
 namespace daymark::locate {
 
-/// The few numbers that were chosen by trial on data/rtt/cloud and on hosting sites of 2020.
+/// Parameters that were tuned on data/rtt/cloud and on hosting sites of 2020.
 struct SoftSettings {
   std::size_t landmarks = 30;     // the quickest; more add nothing but time
   double fade = 10;               // how many of these weigh as much as all together
@@ -36,7 +36,8 @@ struct SoftSettings {
   std::size_t splits = 400;       // of cells, the likeliest first
 };
 
-/// Masses of cells that together cover all places which glass allows.
+/// A probability distribution over cells, which cover all locations that are reachable at the speed
+/// of light in fibre.
 class Posterior {
  public:
   struct Part {
@@ -49,11 +50,12 @@ class Posterior {
   /// Densities and areas are given; masses are made to add up to 1.
   explicit Posterior(std::vector<Part> parts);
 
-  /// The place from which the expected distance to the truth is least, if it is among the likeliest
-  /// places that hold `core` of the belief.
+  /// The location with the smallest expected error, given that the target is in the likeliest cells
+  /// with a total probability of `core`.
   [[nodiscard]] geo::LatLon middle(double core) const;
 
-  /// Mass of what is likelier than `place`, from 0 to 1; 1 for a place outside.
+  /// The probability of all locations likelier than `place`, from 0 to 1. It is 1 outside the
+  /// cells.
   [[nodiscard]] double rank_of(geo::LatLon place) const;
 
   /// How many of the likeliest parts lie within `rank`.
@@ -75,12 +77,13 @@ class SoftModel {
  public:
   SoftModel(const DelayMatrix& matrix, const geo::Land& land, const SoftSettings& settings = {});
 
-  /// Where `target` may be, without its declared place, the rows that it timed, and any row of a
-  /// hidden node. Nothing if nobody else timed it, or if no place at all agrees with the delays.
+  /// Estimates the location of `target`. It ignores the target's declared location, the rows that
+  /// the target measured, and all rows of hidden nodes. Returns nothing if no other node measured
+  /// it, or if no location fits the delays.
   [[nodiscard]] std::optional<Posterior> posterior(std::size_t target,
                                                    const std::vector<bool>& hidden) const;
 
-  /// The point that is named.
+  /// The point estimate.
   [[nodiscard]] geo::LatLon middle(const Posterior& posterior) const {
     return posterior.middle(settings_.core);
   }
@@ -100,7 +103,7 @@ class SoftModel {
     std::array<double, bin_count> deviation{};
   };
 
-  /// Landmarks with another one in the same town, against those without.
+  /// The odds that a landmark has another one in the same town.
   [[nodiscard]] double neighbour_odds(std::size_t target, const std::vector<bool>& hidden) const;
   [[nodiscard]] Law law_without(std::size_t target, const std::vector<bool>& hidden) const;
 
@@ -112,7 +115,7 @@ class SoftModel {
   SoftSettings settings_;
   std::vector<geo::LatLon> places_;
   std::vector<geo::UnitVector> directions_;
-  std::vector<double> rtt_;     // by source, then target; 0 where unknown
+  std::vector<double> rtt_;     // by source, then target; 0 if unknown
   std::vector<double> excess_;  // logarithm of delay / base_ms, the same order
   std::vector<std::vector<std::size_t>> neighbours_;  // of each node, in the same town
   std::vector<std::uint8_t> bin_;                     // of the path's length

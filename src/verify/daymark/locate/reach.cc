@@ -52,7 +52,7 @@ Outcome<ReachCircle> circle_of(const ReachRequest& request, const geo::Borders& 
   return out;
 }
 
-/// One delay, read in both ways and at both speeds.
+/// Adds circles for one delay, as a round trip and one way, and at both speeds.
 Outcome<void> add_circles(const ReachRequest& request, const geo::Borders& borders, double ms,
                           Reach& out) {
   for (const Reading reading : {Reading::round_trip, Reading::one_way}) {

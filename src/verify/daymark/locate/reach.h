@@ -35,7 +35,7 @@ struct ReachCircle {
 struct ReachPlace {
   std::string id;
   double km = 0;
-  double least_rtt_fiber_ms = 0;  // no glass path answers sooner
+  double least_rtt_fiber_ms = 0;  // no fibre path answers sooner
   double least_rtt_light_ms = 0;
 };
 

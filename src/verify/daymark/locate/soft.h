@@ -1,4 +1,4 @@
-// A calibrated guess at a place. It grants nothing and is never mixed with a verdict.
+// A calibrated location estimate. It is never used in a verdict.
 #pragma once
 
 #include <cstddef>
@@ -11,8 +11,8 @@
 
 namespace daymark::locate {
 
-/// Places that together hold the truth about as often as their name says, among targets that
-/// resemble the landmarks. Nothing follows about a target that does not want to be found.
+/// A region that contains the true location with the stated probability, for targets that resemble
+/// the landmarks. It proves nothing about a target that tries to hide.
 struct SoftRegion {
   double area_km2 = 0;
   std::vector<geo::Cell> cells;  // likeliest first

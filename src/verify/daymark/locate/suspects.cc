@@ -19,7 +19,7 @@ namespace {
 
 using SuspectJson = nlohmann::ordered_json;
 
-// Far above the rounding of a geodesic; a contradiction is an accusation.
+// This is far above the rounding error of a geodesic, so that rounding never accuses a node.
 constexpr double slack_km = 0.001;
 
 /// Sorts nodes into certain and possible suspects.
@@ -50,7 +50,7 @@ class Accusation {
     }
     out.least_wrong = least.value_or(0);
     for (Suspect& suspect : out.suspects)
-      place_anew(suspected, suspect);
+      relocate(suspected, suspect);
     std::ranges::sort(out.suspects, {}, [](const Suspect& s) {
       return std::tuple(s.doubt, -static_cast<std::ptrdiff_t>(s.evidence.size()), s.node);
     });
@@ -79,8 +79,8 @@ class Accusation {
     return out;
   }
 
-  /// Where the landmarks that nobody suspects allow it to be.
-  void place_anew(const std::vector<bool>& suspected, Suspect& suspect) const {
+  /// Locates the suspect with the landmarks that are not suspected.
+  void relocate(const std::vector<bool>& suspected, Suspect& suspect) const {
     std::vector<Measurement> sound;
     for (Measurement& one : measurements_of(matrix_, suspect.node))
       if (!suspected[matrix_.nodes.find(one.id)]) sound.push_back(std::move(one));

@@ -1,4 +1,4 @@
-// Landmarks whose declared place the delays contradict, and how sure one can be which end is wrong.
+// Finds landmarks whose declared location contradicts the delays, and says how certain that is.
 #pragma once
 
 #include <cstddef>

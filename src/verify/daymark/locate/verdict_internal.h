@@ -18,10 +18,10 @@ namespace daymark::locate {
 [[nodiscard]] Outcome<std::vector<geo::Disc>> discs_for(std::span<const Measurement> measurements,
                                                         const Question& question);
 
-/// The middle of the places that remain if as few operators as possible are at fault (at most
-/// `faults`) and every answer travelled at most `slowdown` (0 to 1] times as fast as assumed;
-/// without slowdown if that leaves no place. Leave one out over two sets of real delays, no
-/// weighting by landmarks that was tried came nearer to the truth.
+/// Returns the centre of the region that remains if as few operators as possible are faulty (at
+/// most `faults`), and signals travel at `slowdown` (0 to 1] times the assumed speed. If that
+/// region is empty, the full speed is used. In leave-one-out tests on two real data sets, no
+/// weighting of landmarks was more accurate.
 [[nodiscard]] std::optional<geo::LatLon> estimate(std::span<const geo::Disc> discs,
                                                   std::uint32_t faults, double slowdown);
 

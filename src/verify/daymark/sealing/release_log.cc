@@ -74,7 +74,7 @@ bool has_room_for_refusals(const ReleaseLog& log) {
 }
 
 /// Evaluates one entry again and returns the result as a record would state it.
-Errc judged_anew(const LogEntry& entry, const ReleaseLog& log, const ZoneOf& zone_of) {
+Errc reevaluate_entry(const LogEntry& entry, const ReleaseLog& log, const ZoneOf& zone_of) {
   const auto policy = parse_policy(entry.policy);
   if (!policy) return policy.error().error.code;
   const auto zone = zone_of(*policy);
@@ -172,8 +172,8 @@ Outcome<void> judge_log(const ReleaseLog& log, const ZoneOf& zone_of) {
     // These two refusals depend on an earlier release or on a challenge that only the owner knows.
     if (stated == errc::release_again || stated == errc::release_challenge) continue;
     if (entry.request.empty()) continue;
-    const Errc judged = judged_anew(entry, log, zone_of);
-    if (judged == stated || judged_anew(entry, log, exact_zone_of) == stated) continue;
+    const Errc judged = reevaluate_entry(entry, log, zone_of);
+    if (judged == stated || reevaluate_entry(entry, log, exact_zone_of) == stated) continue;
     const std::string said =
         judged == Errc{} ? "it meets the policy" : std::string(sentence(judged));
     return refuse(errc::releases_judged, name_of_entry(i + 1), said);

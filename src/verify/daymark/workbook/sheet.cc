@@ -81,7 +81,7 @@ void SheetReader::begin_cell(const Attributes& attributes) {
   has_value_ = false;
   has_formula_ = false;
   type_ = attributes.get("t");
-  style_ = ground_.styles.style(attributes.get("s"));
+  style_ = parts_.styles.style(attributes.get("s"));
 }
 
 void SheetReader::merge(std::string_view range) {
@@ -113,7 +113,7 @@ void SheetReader::text(std::string_view piece) {
 bool SheetReader::lacks_result(std::string_view value) const {
   if (!has_formula_ || type_ == "inlineStr") return false;
   if (value.empty()) return type_ != "str" || !has_value_;
-  return value == "0" && ground_.needs_calculation;
+  return value == "0" && parts_.needs_calculation;
 }
 
 void SheetReader::end_cell() {
@@ -123,15 +123,15 @@ void SheetReader::end_cell() {
   ++next_.column;
   if (lacks_result(value)) {
     ++uncalculated_cells_;
-    return grid_.put(place, ground_.texts.keep(uncalculated_cell));
+    return grid_.put(place, parts_.texts.keep(uncalculated_cell));
   }
-  if (type_ == "s") return grid_.put(place, ground_.shared.find(value));
-  if (type_ == "inlineStr") return grid_.put(place, ground_.texts.keep(text));
+  if (type_ == "s") return grid_.put(place, parts_.shared.find(value));
+  if (type_ == "inlineStr") return grid_.put(place, parts_.texts.keep(text));
   if (value.empty()) return;
-  if (type_ == "b") return grid_.put(place, ground_.texts.keep(value == "1" ? "TRUE" : "FALSE"));
+  if (type_ == "b") return grid_.put(place, parts_.texts.keep(value == "1" ? "TRUE" : "FALSE"));
   const bool is_number = type_.empty() || type_ == "n";
-  grid_.put(place, ground_.texts.keep(is_number ? shown_number(value, style_, ground_.from_1904)
-                                                : plain_text(value)));
+  grid_.put(place, parts_.texts.keep(is_number ? shown_number(value, style_, parts_.from_1904)
+                                               : plain_text(value)));
 }
 
 void SheetReader::end(std::string_view name) {
@@ -142,7 +142,7 @@ void SheetReader::end(std::string_view name) {
 }
 
 bool SheetReader::is_full() const {
-  return ground_.texts.size() > table_max || grid_.cells() > cells_max;
+  return parts_.texts.size() > table_max || grid_.cells() > cells_max;
 }
 
 }  // namespace daymark::workbook

@@ -21,7 +21,7 @@ struct CellPlace {
   friend constexpr auto operator<=>(const CellPlace&, const CellPlace&) = default;
 };
 
-/// "B7". None for what names no cell.
+/// Parses a reference such as "B7". Returns nothing if it is invalid.
 [[nodiscard]] std::optional<CellPlace> parse_place(std::string_view text);
 
 /// Texts of many cells in one block.
@@ -50,7 +50,7 @@ class Grid {
   /// `texts` must outlive it.
   explicit Grid(const Texts& texts) : texts_(texts) {}
 
-  /// A cell without text is none.
+  /// Ignores a cell without text.
   void put(CellPlace place, Texts::Span text);
 
   /// Records a merged range. Its value is repeated in each of its rows.
@@ -81,7 +81,7 @@ class Grid {
   void fill_merged();
   /// By row and column, each place once.
   void sort_cells();
-  /// Two at least, so that commas are seen to stand between cells.
+  /// There are at least two columns, so that a reader can detect the comma as the separator.
   [[nodiscard]] std::uint32_t columns() const;
 
   const Texts& texts_;
@@ -89,17 +89,17 @@ class Grid {
   std::vector<Merge> merged_;
 };
 
-/// The text of a cell as files write it: control characters stand as "_x000D_".
+/// Decodes the escapes for control characters in a cell's text, such as "_x000D_".
 [[nodiscard]] std::string plain_text(std::string_view written);
 
-/// Joins the pieces of a text and leaves out how it is pronounced.
+/// Joins the runs of a rich text, and omits its phonetic guides.
 class RichText {
  public:
   void begin(std::string_view name);
   void end(std::string_view name);
   void add(std::string_view piece);
 
-  /// The text so far, which is then gone.
+  /// Returns the text so far, and clears it.
   [[nodiscard]] std::string take();
 
  private:
@@ -128,8 +128,8 @@ class SharedTexts final : public XmlEvents {
   std::vector<Texts::Span> spans_;
 };
 
-/// What sheets refer to.
-struct SheetGround {
+/// The workbook's data that all sheets share.
+struct SharedParts {
   Texts texts;
   SharedTexts shared{texts};
   Styles styles;
@@ -139,8 +139,8 @@ struct SheetGround {
 
 class SheetReader final : public XmlEvents {
  public:
-  /// `ground` must outlive it.
-  explicit SheetReader(SheetGround& ground) : ground_(ground) {}
+  /// `shared_parts` must outlive it.
+  explicit SheetReader(SharedParts& shared_parts) : parts_(shared_parts) {}
 
   void begin(std::string_view name, const Attributes& attributes) override;
   void end(std::string_view name) override;
@@ -157,8 +157,8 @@ class SheetReader final : public XmlEvents {
   void merge(std::string_view range);
   void end_cell();
 
-  SheetGround& ground_;
-  Grid grid_{ground_.texts};
+  SharedParts& parts_;
+  Grid grid_{parts_.texts};
   CellPlace next_;  ///< of a cell that does not say where it stands
   std::string type_;
   NumberStyle style_;

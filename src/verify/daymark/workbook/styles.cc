@@ -35,8 +35,8 @@ NumberStyle built_in(unsigned number) {
   return {is_date ? NumberStyle::Kind::date : NumberStyle::Kind::plain, 1};
 }
 
-/// Without what a format shows as it stands: text in quotes, characters behind a backslash, colours
-/// and conditions in brackets. Small letters; "[h]" stays.
+/// Returns a format's codes in lower case, without quoted text, escaped characters, and colours or
+/// conditions in brackets. "[h]" is kept.
 std::string codes_of(std::string_view format) {
   std::string out;
   bool quoted = false;
@@ -67,7 +67,7 @@ std::string clock_of(std::int64_t ms) {
   return out;
 }
 
-/// Days count from 1899-12-31, and a 29 February 1900 that never was counts as well.
+/// Days count from 1899-12-31, and include the nonexistent 29 February 1900.
 std::string date_of(double days) {
   constexpr std::int64_t false_day = 60;
   const std::int64_t ms = std::llround(days * static_cast<double>(day_ms));

@@ -1,4 +1,4 @@
-// How a workbook shows numbers: as far as it matters to whoever reads a table.
+// Formats a workbook's numbers, as far as a reader of tables needs.
 #pragma once
 
 #include <cstdint>
@@ -13,18 +13,18 @@ namespace daymark::workbook {
 
 struct NumberStyle {
   enum class Kind : std::uint8_t { plain, date, span } kind = Kind::plain;
-  /// Digits at least, with zeros in front: 13 for "0000000000000".
+  /// The minimum number of digits, padded with zeros: 13 for "0000000000000".
   std::uint8_t digits = 1;
   friend constexpr bool operator==(const NumberStyle&, const NumberStyle&) = default;
 };
 
-/// Of a format as spreadsheets write it: "yyyy\-mm\-dd", "0000", "[h]:mm".
+/// Parses a number format such as "yyyy\-mm\-dd", "0000" or "[h]:mm".
 [[nodiscard]] NumberStyle style_of(std::string_view format);
 
 /// Reads xl/styles.xml.
 class Styles final : public XmlEvents {
  public:
-  /// Of the cells whose attribute s says `number`.
+  /// Returns the style of cells whose attribute s is `number`.
   [[nodiscard]] NumberStyle style(std::string_view number) const;
 
   void begin(std::string_view name, const Attributes& attributes) override;

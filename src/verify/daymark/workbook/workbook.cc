@@ -25,14 +25,15 @@ namespace daymark::workbook {
 
 namespace {
 
-/// What one part says of another.
+/// A relationship from one part to another.
 struct Relation {
   std::string id;
   std::string kind;  ///< the last word of its type: "worksheet", "styles"
   std::string part;  ///< A normalised name in the archive.
 };
 
-/// Not thread-safe. The file must outlive it.
+/// The XML parts in a workbook's ZIP archive (ECMA-376 part 2). The file must outlive it. Not
+/// thread-safe.
 class Package {
  public:
   /// Errors: errc::workbook_form.
@@ -40,11 +41,12 @@ class Package {
 
   [[nodiscard]] bool has(const std::string& part) const;
 
-  /// Unpacks and reads one part. All parts together have `unpacked_max` bytes.
-  /// Errors: errc::workbook_form, errc::workbook_size, errc::workbook_locked.
+  /// Unpacks and parses one part. All parts together may have `unpacked_max` bytes. Errors:
+  /// errc::workbook_form, errc::workbook_size, errc::workbook_locked.
   [[nodiscard]] Result<void> read(const std::string& part, XmlEvents& events);
 
-  /// Of a part, or of the package for ""; none where it has no file of them. Errors: those of read.
+  /// Returns the relationships of a part, or of the package if `part` is empty. Errors: those of
+  /// read.
   [[nodiscard]] Result<std::vector<Relation>> relations_of(const std::string& part);
 
  private:
@@ -67,36 +69,36 @@ struct PartClosed {
 
 using OpenPart = std::unique_ptr<zip_file_t, PartClosed>;
 
-/// Up to the last slash, with it.
-std::string folder_of(const std::string& part) {
+/// Returns the path up to and including the last slash.
+std::string directory_of(const std::string& part) {
   return part.substr(0, part.rfind('/') + 1);
 }
 
 /// Returns the name of a part in lower case, with slashes, and without "." and "..". `name` is
-/// relative to `folder` unless it begins with a slash. Some exporters write backslashes.
-std::string normalised_part(const std::string& folder, std::string_view name) {
+/// relative to `directory` unless it begins with a slash. Some exporters write backslashes.
+std::string normalised_part(const std::string& directory, std::string_view name) {
   std::string path = ascii_lower(name);
   std::ranges::replace(path, '\\', '/');
-  if (!path.starts_with('/')) path.insert(0, "/" + folder);
+  if (!path.starts_with('/')) path.insert(0, "/" + directory);
   return std::filesystem::path(path).lexically_normal().relative_path().string();
 }
 
 class RelationReader final : public XmlEvents {
  public:
-  explicit RelationReader(std::string folder) : folder_(std::move(folder)) {}
+  explicit RelationReader(std::string directory) : directory_(std::move(directory)) {}
 
   void begin(std::string_view name, const Attributes& attributes) override {
     if (name != "Relationship" || attributes.get("TargetMode") == "External") return;
     const std::string_view type = attributes.get("Type");
     found.push_back({std::string(attributes.get("Id")),
                      std::string(type.substr(type.rfind('/') + 1)),
-                     normalised_part(folder_, attributes.get("Target"))});
+                     normalised_part(directory_, attributes.get("Target"))});
   }
 
   std::vector<Relation> found;
 
  private:
-  std::string folder_;
+  std::string directory_;
 };
 
 Package::Package(zip_t* archive) : archive_(archive) {
@@ -127,7 +129,7 @@ Result<void> Package::read(const std::string& part, XmlEvents& events) {
   zip_stat_t about{};
   if (zip_stat_index(archive_.get(), index, 0, &about) != 0) return fail(errc::workbook_form);
   if (about.encryption_method != ZIP_EM_NONE) return fail(errc::workbook_locked);
-  // What an archive says of itself only makes the refusal quicker.
+  // The declared size is untrusted, and only serves to fail early.
   if (about.size > unpacked_max) return fail(errc::workbook_size);
   const OpenPart open(zip_fopen_index(archive_.get(), index, 0));
   if (!open) return fail(errc::workbook_form);
@@ -144,16 +146,16 @@ Result<void> Package::read(const std::string& part, XmlEvents& events) {
 }
 
 Result<std::vector<Relation>> Package::relations_of(const std::string& part) {
-  const std::string folder = folder_of(part);
-  const std::string file = folder + "_rels/" + part.substr(folder.size()) + ".rels";
+  const std::string directory = directory_of(part);
+  const std::string file = directory + "_rels/" + part.substr(directory.size()) + ".rels";
   if (!has(file)) return std::vector<Relation>();
-  RelationReader reader(folder);
+  RelationReader reader(directory);
   DAYMARK_CHECK(read(file, reader));
   return std::move(reader.found);
 }
 
 constexpr std::array<Byte, 4> zip_begins{'P', 'K', 3, 4};
-/// Of the files before 2007; today's hold a workbook that is locked with a password.
+/// A compound file is a workbook from before 2007, or a newer one that is locked with a password.
 constexpr std::array<Byte, 8> compound_begins{0xD0, 0xCF, 0x11, 0xE0, 0xA1, 0xB1, 0x1A, 0xE1};
 
 template <std::size_t Size>
@@ -224,9 +226,9 @@ Result<Package> open_package(ByteView file) {
 Result<Outline> read_outline(Package& package) {
   DAYMARK_TRY(const std::vector<Relation> roots, package.relations_of(""));
   const auto root = std::ranges::find(roots, "officeDocument", &Relation::kind);
-  // Those of other programs have none, and .xlsb holds no XML.
-  const bool is_foreign = root == roots.end() || root->part.ends_with(".bin");
-  if (is_foreign) return fail(errc::workbook_foreign);
+  // Archives of other programs have no root part, and that of .xlsb is not XML.
+  const bool is_other_format = root == roots.end() || root->part.ends_with(".bin");
+  if (is_other_format) return fail(errc::workbook_foreign);
   WorkbookReader reader;
   DAYMARK_CHECK(package.read(root->part, reader));
   if (reader.sheets.empty()) return fail(errc::workbook_foreign);
@@ -235,7 +237,7 @@ Result<Outline> read_outline(Package& package) {
                  reader.needs_calculation};
 }
 
-Result<void> read_ground(Package& package, const Outline& outline, SheetGround& out) {
+Result<void> read_shared_parts(Package& package, const Outline& outline, SharedParts& out) {
   out.from_1904 = outline.from_1904;
   out.needs_calculation = outline.needs_calculation;
   for (const Relation& one : outline.relations) {
@@ -287,10 +289,10 @@ Result<std::string> read_workbook(ByteView file, std::string_view sheet) {
   DAYMARK_TRY(const Outline outline, read_outline(package));
   DAYMARK_TRY(std::vector<SheetPart> parts, parts_to_read(outline, sheet));
   std::ranges::stable_partition(parts, [](const SheetPart& one) { return !one.entry.is_hidden; });
-  SheetGround ground;
-  DAYMARK_CHECK(read_ground(package, outline, ground));
+  SharedParts shared_parts;
+  DAYMARK_CHECK(read_shared_parts(package, outline, shared_parts));
   for (const SheetPart& one : parts) {
-    SheetReader reader(ground);
+    SheetReader reader(shared_parts);
     DAYMARK_CHECK(package.read(one.part, reader));
     if (!reader.grid().is_empty()) return reader.grid().to_csv();
   }
@@ -301,13 +303,13 @@ Result<std::vector<Sheet>> read_sheets(ByteView file, std::string_view only) {
   DAYMARK_TRY(Package package, open_package(file));
   DAYMARK_TRY(const Outline outline, read_outline(package));
   DAYMARK_TRY(const std::vector<SheetPart> parts, parts_to_read(outline, only));
-  SheetGround ground;
-  DAYMARK_CHECK(read_ground(package, outline, ground));
+  SharedParts shared_parts;
+  DAYMARK_CHECK(read_shared_parts(package, outline, shared_parts));
   std::vector<Sheet> out;
   std::size_t cells = 0;
   std::size_t text_size = 0;
   for (const SheetPart& one : parts) {
-    SheetReader reader(ground);
+    SheetReader reader(shared_parts);
     DAYMARK_CHECK(package.read(one.part, reader));
     DAYMARK_TRY(Sheet sheet, finish_sheet(one.entry, reader));
     cells += reader.grid().cells() + sheet.merged.size();

@@ -1,5 +1,5 @@
-// Workbooks of spreadsheets (.xlsx, ECMA-376) as the text that their tables would be saved as: so
-// each table that Daymark reads may be a workbook.
+// Converts spreadsheets (.xlsx, ECMA-376) to CSV, so that any table that Daymark reads can be a
+// workbook.
 #pragma once
 
 #include <cstddef>
@@ -18,7 +18,7 @@ inline constexpr std::uint64_t unpacked_max = 768UL << 20;  ///< Bytes of XML th
 inline constexpr std::size_t table_max = 192UL << 20;       ///< Bytes of text.
 inline constexpr std::size_t cells_max = 10'000'000;
 
-/// Whether a file begins as a workbook of any age, also of those that read_workbook refuses.
+/// True if the file starts like a workbook of any version, even one that read_workbook refuses.
 [[nodiscard]] bool is_workbook(ByteView file);
 
 /// The first sheet that has cells, or the one that is named, as CSV in UTF-8 for NamedTable and

@@ -31,13 +31,14 @@ void on_text(void* parser, const xmlChar* text, int size) {
   events_of(parser).text({reinterpret_cast<const char*>(text), static_cast<std::size_t>(size)});
 }
 
-/// Called before anything of the document type is read: entities are declared in it.
+/// Called before the document type is read, so that no entity can be declared.
 void on_document_type(void* parser, const xmlChar* /*name*/, const xmlChar* /*external*/,
                       const xmlChar* /*system*/) {
   xmlStopParser(static_cast<xmlParserCtxt*>(parser));
 }
 
-/// Those of SAX 1, which leave the prefixes alone. Without a handler for errors nothing is printed.
+/// These are SAX 1 handlers, which do not resolve prefixes. Without an error handler, nothing is
+/// printed.
 xmlSAXHandler handlers() {
   xmlSAXHandler out{};
   out.initialized = 1;
@@ -49,7 +50,7 @@ xmlSAXHandler handlers() {
   return out;
 }
 
-/// libxml2 wants to be initialised before threads use it.
+/// libxml2 must be initialised before threads use it.
 void initialise_xml() {
   static const bool once = [] {
     xmlInitParser();

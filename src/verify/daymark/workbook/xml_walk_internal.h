@@ -1,5 +1,5 @@
-// XML as a stream of events, of any size in little memory and without what makes XML dangerous: no
-// document type, so no entities but the five of XML itself, and no network.
+// Parses untrusted XML of any size as a stream of events, in little memory. It never uses the
+// network and refuses document types, so only XML's five predefined entities exist.
 #pragma once
 
 #include <memory>
@@ -11,21 +11,20 @@
 
 namespace daymark::workbook {
 
-/// Of one element; views last as long as the event.
+/// The attributes of one element. The views are valid only during the event.
 class Attributes {
  public:
   /// `pairs`: names and values in turn, up to a null pointer; null for none.
   explicit Attributes(const xmlChar** pairs) : pairs_(pairs) {}
 
-  /// By the name without its prefix; empty where there is none.
+  /// By the name without its prefix; empty if there is none.
   [[nodiscard]] std::string_view get(std::string_view name) const;
 
  private:
   const xmlChar** pairs_;
 };
 
-/// What an XML document tells whoever reads it. Names come without prefixes: programs differ in
-/// them.
+/// Receives the events of an XML document. Names have no prefixes, because those vary by program.
 class XmlEvents {
  public:
   virtual void begin(std::string_view /*name*/, const Attributes& /*attributes*/) {}
@@ -35,7 +34,7 @@ class XmlEvents {
   /// A text may come in pieces.
   virtual void text(std::string_view /*piece*/) {}
 
-  /// Whether it takes no more.
+  /// True if the receiver has reached its size limit.
   [[nodiscard]] virtual bool is_full() const { return false; }
 
   XmlEvents() = default;

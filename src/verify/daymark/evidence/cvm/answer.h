@@ -54,7 +54,7 @@ struct AnswerVerdict {
   void require_quotes_for_all();
 };
 
-/// Safe from several threads. It never uses the network.
+/// Thread-safe. It never uses the network.
 class AnswerVerifier {
  public:
   /// Trusts the built-in roots. Errors: those of Verifier::create.

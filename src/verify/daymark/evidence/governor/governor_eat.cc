@@ -31,7 +31,7 @@ constexpr std::int64_t hash_sha256 = -16;
 constexpr std::array<std::string_view, 4> kind_names{"nvidia", "tpm-quote", "tpm-attested",
                                                      "token"};
 constexpr std::size_t kind_name_max = 16;
-/// Of the claims set around evidence: map, key, array, kind, head of the byte string.
+/// The bytes that a claims set adds to the evidence: map, key, array, kind and byte string head.
 constexpr std::size_t claims_set_overhead = 32;
 constexpr std::size_t eat_attestation_max = governor::document_size_max;
 
@@ -85,7 +85,7 @@ Result<void> read_members(Reader& in, std::vector<DetachedSubmodule>& out) {
   return ok();
 }
 
-/// Form of the COSE_Sign1 alone.
+/// Checks only the format of the COSE_Sign1.
 Result<void> check_attestation(ByteView attestation) {
   if (attestation.size() > eat_attestation_max) return fail(errc::governor_eat, field::token);
   DAYMARK_CHECK(cbor::parse_sign1(attestation));

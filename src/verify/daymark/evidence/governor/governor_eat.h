@@ -20,12 +20,12 @@
 
 namespace daymark::evidence {
 
-/// Most bytes of one member's evidence, and of a whole bundle.
+/// The maximum sizes of one submodule's evidence and of a whole bundle.
 inline constexpr std::size_t submodule_evidence_max = 256UL << 10;
 inline constexpr std::size_t governor_eat_max =
     governor::submodules_max * (submodule_evidence_max + 64) + 2 * governor::document_size_max;
 
-/// What evidence of a submodule is, and so by whom it is judged.
+/// The kind of a submodule's evidence, which selects its verifier.
 enum class SubmoduleKind : std::uint8_t {
   nvidia,        ///< "nvidia": any form of parse_evidence_file
   tpm_quote,     ///< "tpm-quote": any form of parse_tpm_file
@@ -52,19 +52,19 @@ struct GovernorEat {
 /// Whether a file is a bundle, or a COSE_Sign1 whose claims have a governor's profile.
 [[nodiscard]] bool is_governor_eat(ByteView content);
 
-/// Either of the two. That the members are those that the attestation names is the verifier's
-/// question. Errors: errc::governor_eat, errc::submodule_name, errc::submodule_kind,
+/// Parses a bundle or a bare attestation. It does not check that the members are those that the
+/// attestation names. Errors: errc::governor_eat, errc::submodule_name, errc::submodule_kind,
 /// errc::submodule_nested, errc::cbor_*, errc::cose_*.
 [[nodiscard]] Result<GovernorEat> parse_governor_eat(ByteView content);
 
 /// 1 to 23 characters of a-z, 0-9 and '-'.
 [[nodiscard]] bool is_submodule_name(std::string_view name);
 
-/// What a file of evidence is, told by its content. Errors: errc::submodule_kind,
-/// errc::submodule_nested, errc::cbor_length where it is too long.
+/// Detects the kind of evidence from its content. Errors: errc::submodule_kind,
+/// errc::submodule_nested, errc::cbor_length if it is too long.
 [[nodiscard]] Result<SubmoduleKind> submodule_kind_of(ByteView evidence);
 
-/// What the evidence of a submodule has to answer to be as fresh as the attestation:
+/// The nonce that a submodule's evidence must contain to be as fresh as the attestation:
 /// tagged_hash("daymark submodule nonce v1", nonce || name).
 [[nodiscard]] Digest submodule_nonce(ByteView attestation_nonce, std::string_view name);
 
@@ -77,16 +77,16 @@ struct NameOrder {
   }
 };
 
-/// Gathers evidence before a chip is asked, and writes the bundle afterwards. Not thread-safe.
+/// Collects evidence before the GPU attests, and writes the bundle afterwards. Not thread-safe.
 class SubmoduleSet {
  public:
-  /// Errors: errc::submodule_name, also for one that stands there; errc::cbor_length above
-  /// submodules_max; those of submodule_kind_of.
+  /// Errors: errc::submodule_name, also for a duplicate; errc::cbor_length above submodules_max;
+  /// those of submodule_kind_of.
   [[nodiscard]] Result<void> add(std::string name, ByteView evidence);
 
   [[nodiscard]] bool empty() const { return members_.empty(); }
 
-  /// Claim 266 as governor::Client::attest takes it; empty where there is no member.
+  /// Claim 266 as governor::Client::attest takes it; empty if there is no member.
   [[nodiscard]] std::vector<Byte> claim() const;
 
   /// The bundle around an attestation; without members the attestation alone (a bundle has at

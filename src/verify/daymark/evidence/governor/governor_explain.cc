@@ -19,7 +19,7 @@ class GovernorWords {
     out_.fields.push_back({0, 0, std::move(name), std::move(value)});
   }
 
-  /// Another explanation's fields, below a name.
+  /// Adds the fields of another explanation under `name`.
   void add_all(const std::string& name, const Explanation& inner) {
     add(name, std::string(inner.kind));
     for (const ExplainedField& one : inner.fields)
@@ -76,14 +76,14 @@ Result<void> explain_named(const governor::Attestation& claims, GovernorWords& o
   DAYMARK_TRY(const std::size_t pairs, in.enter_map(governor::submodules_max));
   for (std::size_t i = 0; i < pairs; ++i) {
     DAYMARK_TRY(const governor::Submodule one, governor::read_submodule(in));
-    // Any text may stand there; what is no name is not printed.
+    // The name is untrusted, so an invalid one is not printed.
     const std::string name(is_submodule_name(one.name) ? one.name : "(no name)");
     out.add("submodule " + name, "SHA-256 " + to_hex(one.digest));
   }
   return ok();
 }
 
-/// NVIDIA's JSON holds many items; of the rest there is one.
+/// NVIDIA's JSON can have many items. The other formats have one.
 Result<Explanation> explain_evidence(const DetachedSubmodule& member) {
   if (member.kind == SubmoduleKind::tpm_attested) {
     DAYMARK_TRY(const TpmAttested attested, parse_tpm_attested(member.evidence));

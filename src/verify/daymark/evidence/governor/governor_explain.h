@@ -1,5 +1,4 @@
-// A governor's attestation in words, claim by claim, and what its members are. Nothing here is
-// verified.
+// Lists the claims of a governor's attestation and its submodules. Nothing is verified here.
 #pragma once
 
 #include "daymark/evidence/explain.h"

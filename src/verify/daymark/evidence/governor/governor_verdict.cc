@@ -21,14 +21,15 @@ namespace daymark::evidence {
 
 namespace {
 
-/// What a submodule's evidence has to answer.
+/// What a submodule's evidence is checked against.
 struct SubmoduleQuestion {
   std::string file;  ///< printed in the verdict
   crypto::PublicKey chip;
   std::vector<Byte> nonce;
-  /// Whether another nonce refuses it; else that is only said.
+  /// If true, a different nonce is a refusal. Otherwise it is only reported.
   bool demanded = false;
-  /// Whether `nonce` is the asker's own for this submodule; else it follows from the attestation's.
+  /// True if the caller chose `nonce` for this submodule, and false if it is derived from the
+  /// attestation's nonce.
   bool own = false;
 };
 
@@ -69,7 +70,7 @@ EvidenceVerdict verdict_of(const TpmVerdict& from) {
   return out;
 }
 
-/// Judges one member, with a nonce or without.
+/// Verifies one submodule, with or without a nonce.
 class MemberJudge {
  public:
   MemberJudge(const DetachedSubmodule& member, const crypto::PublicKey& chip,
@@ -119,7 +120,7 @@ class MemberJudge {
     return verify_tpm_quote(*evidence, how);
   }
 
-  /// An attestation of the same chip, made for this submodule's nonce, under its TPM's statements.
+  /// Verifies a TPM-bound attestation by the same GPU, made for this submodule's nonce.
   [[nodiscard]] EvidenceVerdict attested(const AskedNonce& nonce) const {
     TpmJudgeOptions how;
     how.enrolment = options_.quote.enrolment;
@@ -136,37 +137,38 @@ class MemberJudge {
   const SubmoduleOptions& options_;
 };
 
-/// Whether nothing but its nonce speaks against an item.
-bool answers_another(const EvidenceVerdict& item) {
+/// True if the nonce is the only thing wrong with the item.
+bool has_only_wrong_nonce(const EvidenceVerdict& item) {
   constexpr std::array<Errc, 4> nonce_errors{errc::evidence_nonce, errc::quote_nonce,
                                              errc::token_nonce, errc::gov_nonce};
   return std::ranges::find(nonce_errors, item.reason.code) != nonce_errors.end();
 }
 
-/// Whether the verifier came so far as to compare the nonce, and it was the same.
-bool answers_this(const EvidenceVerdict& item) {
+/// True if the verifier reached the nonce check, and the nonce matched.
+bool has_matching_nonce(const EvidenceVerdict& item) {
   return std::ranges::any_of(item.grounds, [](const Ground& ground) {
     return ground.question == "freshness" && ground.finding == Finding::held;
   });
 }
 
 std::string_view question_words(const EvidenceVerdict& item, bool own) {
-  if (answers_another(item)) return "another than the attestation's";
-  if (item.verdict == Verdict::refused || !answers_this(item)) return "not judged";
+  if (has_only_wrong_nonce(item)) return "another than the attestation's";
+  if (item.verdict == Verdict::refused || !has_matching_nonce(item)) return "not judged";
   return own ? "the challenge that you gave for it" : "the attestation's";
 }
 
-/// One verdict for each item of evidence. A fact "question" says what the item answers.
+/// Returns one verdict for each item of evidence. Its fact "question" says which nonce it contains.
 std::vector<EvidenceVerdict> judge_governor_submodule(const DetachedSubmodule& member,
                                                       const SubmoduleQuestion& question,
                                                       const SubmoduleOptions& options) {
   const MemberJudge judge(member, question.chip, options);
   Items out = judge.judge(question.nonce);
   Items unasked;
-  if (!question.demanded && std::ranges::any_of(out, answers_another)) unasked = judge.judge({});
+  if (!question.demanded && std::ranges::any_of(out, has_only_wrong_nonce))
+    unasked = judge.judge({});
   for (std::size_t i = 0; i < out.size(); ++i) {
     const std::string words(question_words(out[i], question.own));
-    if (i < unasked.size() && answers_another(out[i])) out[i] = unasked[i];
+    if (i < unasked.size() && has_only_wrong_nonce(out[i])) out[i] = unasked[i];
     out[i].file = out.size() == 1 ? question.file : fmt::format("{}#{}", question.file, i);
     out[i].facts.push_back({"question", words});
   }
@@ -177,7 +179,7 @@ std::unexpected<Error> submodule_refused(Errc code, std::size_t number) {
   return fail(code, field::submodule, static_cast<std::uint32_t>(number));
 }
 
-/// What claim 266 names.
+/// Returns the submodules in claim 266.
 Result<std::vector<governor::Submodule>> named_submodules(ByteView claim) {
   std::vector<governor::Submodule> out;
   if (claim.empty()) return out;
@@ -191,7 +193,7 @@ Result<std::vector<governor::Submodule>> named_submodules(ByteView claim) {
   return out;
 }
 
-/// Both lists are in the order of their names; they must be the same, and so must the digests.
+/// Both lists are sorted by name. Their names and digests must be equal.
 Result<void> match_members(std::span<const governor::Submodule> named,
                            std::span<const DetachedSubmodule> members) {
   for (std::size_t i = 0; i < std::max(named.size(), members.size()); ++i) {
@@ -218,9 +220,10 @@ Verdict worse_of(Verdict a, Verdict b) {
   return a == Verdict::genuine ? b : a;
 }
 
-/// One question over all submodules: failed where one failed, else unknown where one is unknown;
-/// held where it held for every one.
-Answer over_all(const std::vector<EvidenceVerdict>& all, Answer EvidenceVerdict::* question) {
+/// Combines one check over all submodules. It failed if any failed, is otherwise unknown if any is
+/// unknown, and passed if all passed.
+Answer combined_answer(const std::vector<EvidenceVerdict>& all,
+                       Answer EvidenceVerdict::* question) {
   const auto is = [question](Finding finding) {
     return [question, finding](const EvidenceVerdict& one) {
       return (one.*question).finding == finding;
@@ -234,7 +237,7 @@ Answer over_all(const std::vector<EvidenceVerdict>& all, Answer EvidenceVerdict:
   return held ? all.front().*question : Answer{};
 }
 
-/// Puts the questions to one governor, one after another; after the first that failed none is put.
+/// Runs the checks on one governor's attestation in order, and stops at the first failure.
 class GovernorJudge {
  public:
   GovernorJudge(const std::string& file, const GovernorOptions& options) : options_(options) {
@@ -275,7 +278,7 @@ class GovernorJudge {
     return judge_time();
   }
 
-  /// The key that the asker means, else the one that the attestation states.
+  /// Returns the key that the caller gave, or else the one in the attestation.
   Result<crypto::PublicKey> choose_chip(const GovernorEat& eat) {
     if (options_.submodules.quote.enrolment) return enrolled_chip();
     if (options_.key) {
@@ -295,7 +298,7 @@ class GovernorJudge {
     return stated;
   }
 
-  /// A maker's word for chip and TPM; a key or id that is given besides must be the same.
+  /// Takes the key from the maker's enrolment. A key or ID that the caller also gave must match it.
   Result<crypto::PublicKey> enrolled_chip() {
     const TpmQuoteOptions& quote = options_.submodules.quote;
     DAYMARK_TRY(const VerifiedTpmEnrolment enrolled,
@@ -323,7 +326,7 @@ class GovernorJudge {
                                   : fail(errc::gov_nonce, field::nonce));
   }
 
-  /// By the chip's own clock (PROTOCOL §5): the true time was within its interval.
+  /// Uses the GPU's own clock, which gives an interval that contains the true time (PROTOCOL §5).
   Result<void> judge_time() {
     const governor::ClockReading& clock = eat_->claims().clock;
     if (options_.as_of < clock.earliest) {
@@ -367,8 +370,8 @@ class GovernorJudge {
       worst = worse_of(worst, one.verdict);
       out_.level = std::min(out_.level, one.level);
     }
-    out_.known = over_all(out_.submodules, &EvidenceVerdict::known);
-    out_.allowed = over_all(out_.submodules, &EvidenceVerdict::allowed);
+    out_.known = combined_answer(out_.submodules, &EvidenceVerdict::known);
+    out_.allowed = combined_answer(out_.submodules, &EvidenceVerdict::allowed);
     if (worst == Verdict::refused) out_.reason = {errc::token_submodule, field::submodule, 0};
     if (worst == Verdict::undecided && out_.verdict == Verdict::genuine) {
       out_.reason = {

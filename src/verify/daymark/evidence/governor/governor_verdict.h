@@ -18,8 +18,8 @@
 
 namespace daymark::evidence {
 
-/// An attestation whose signature held, with members of which each is the one that it names. Only
-/// verify_governor_eat makes one.
+/// An attestation with a valid signature, whose members match the digests in it. Only
+/// verify_governor_eat constructs one.
 class VerifiedGovernorEat {
  public:
   [[nodiscard]] const governor::Attestation& claims() const { return claims_; }
@@ -41,8 +41,8 @@ class VerifiedGovernorEat {
   std::vector<std::string> elsewhere_;
 };
 
-/// Signature by `chip`, claims, and for a bundle: that every submodule named is there with the
-/// digest stated, and no other. Views the bytes that `eat` views.
+/// Verifies the signature by `chip` and the claims. A bundle must contain exactly the submodules
+/// that the attestation names, with those digests. The result points into the same bytes as `eat`.
 /// Errors: those of governor::verify_attestation; errc::submodule_missing, errc::submodule_unnamed,
 /// errc::submodule_digest, with the number of the submodule.
 [[nodiscard]] Result<VerifiedGovernorEat> verify_governor_eat(const GovernorEat& eat,
@@ -51,39 +51,40 @@ class VerifiedGovernorEat {
 /// The key that an attestation states for itself; nothing is verified. Errors: those of parsing.
 [[nodiscard]] Result<crypto::PublicKey> stated_chip(const GovernorEat& eat);
 
-/// What submodules are judged with; nonces in these options do not count, `nonces` does.
+/// Options for verifying submodules. Nonces in the nested options are ignored in favour of
+/// `nonces`.
 struct SubmoduleOptions {
   VerifyOptions report;
   std::string chain;  ///< for NVIDIA reports that bring none, PEM
   TokenOptions token;
   /// Also for statements that came with an attestation of their own: enrolment, maker, authorities.
   TpmQuoteOptions quote;
-  /// What stands apart from a TPM's raw statement.
+  /// The separate parts of a raw TPM statement.
   std::vector<Byte> quote_signature;
   std::vector<Byte> quote_pcrs;
   std::vector<Byte> event_log;
-  /// Challenges that the asker gave for single submodules, in place of submodule_nonce.
+  /// Challenges that the caller gave for single submodules, in place of submodule_nonce.
   std::map<std::string, std::vector<Byte>, NameOrder> nonces;
 };
 
 struct GovernorOptions {
-  /// Whom the asker means: the chip's key, or its id. A TPM enrolment (submodules.quote) that its
-  /// maker signed names the chip as well. Without any of them the verdict is `undecided`.
+  /// The expected GPU, by key or by ID. A TPM enrolment that its maker signed (submodules.quote)
+  /// also identifies it. Without any of these, the verdict is `undecided`.
   std::optional<crypto::PublicKey> key;
   std::optional<ChipId> chip;
-  /// The challenge that the asker drew; without it freshness is not judged.
+  /// The challenge that the caller drew; without it freshness is not judged.
   std::optional<std::vector<Byte>> nonce;
-  /// How old the attestation may be by its own clock; without it its age is not judged.
+  /// The maximum age of the attestation by its own clock. Without it, the age is not checked.
   std::optional<Millis> age_most;
   UnixMillis as_of;
   SubmoduleOptions submodules;
 };
 
-/// Kind "governor", with a verdict for every submodule; the whole is the worst of all, at the
-/// lowest of their levels. The governor itself is L1: a key that signs, wherever it is kept. Where
-/// a nonce is given, every submodule must answer submodule_nonce of it, or the challenge that
-/// `nonces` has for it; where none is given, the verdict still says whether it answers the
-/// attestation's own.
+/// Returns a verdict of kind "governor", with one for each submodule. The overall verdict is the
+/// worst of them, at the lowest level. The governor itself is L1, because nothing shows where its
+/// key is kept. If a nonce is given, each submodule must contain its submodule_nonce, or its entry
+/// in `nonces`. Otherwise the verdict only reports whether a submodule matches the attestation's
+/// nonce.
 [[nodiscard]] EvidenceVerdict verify_governor(const std::string& file, ByteView content,
                                               const GovernorOptions& options);
 

@@ -1,4 +1,4 @@
-// Promises of certificate logs inside a certificate (RFC 6962 §3.2, §3.3).
+// Verifies the signed certificate timestamps (SCTs) in a certificate (RFC 6962 §3.2, §3.3).
 #include <algorithm>
 
 #include <openssl/ct.h>
@@ -29,7 +29,7 @@ void put_part_of(ByteView bytes, std::vector<Byte>& out) {
   out.insert(out.end(), bytes.begin(), bytes.end());
 }
 
-/// The certificate's content without the promises, as the log got it.
+/// Returns the certificate's content without the SCTs, as the log received it.
 std::vector<Byte> logged_content(const X509* certificate) {
   const X509Owner copy(X509_dup(certificate));
   const int at = copy ? X509_get_ext_by_NID(copy.get(), NID_ct_precert_scts, -1) : -1;

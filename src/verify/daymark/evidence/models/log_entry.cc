@@ -81,7 +81,8 @@ bool is_dsse_v2(const json& spec, const LoggedSignature& about) {
          signatures.size() == 1 && is_signature_v2(signatures.front(), about);
 }
 
-/// The hash of what was signed: of an envelope that is its encoding with the payload's type.
+/// The entry has the hash of the signed bytes. For an envelope, these are its encoding with the
+/// payload type.
 bool is_hashed_v2(const json& spec, const LoggedSignature& about) {
   const json& body = json_field(spec, "hashedRekordV002");
   return is_digest_of(json_field(body, "data"), model_signed_text(about.payload)) &&
@@ -100,9 +101,9 @@ constexpr std::array<BodyForm, 3> body_forms{{
     {"hashedrekord", "0.0.2", is_hashed_v2},
 }};
 
-/// Checks that the body is about this payload, signature and signer. Read are the kinds dsse 0.0.1
-/// (Rekor v1), dsse 0.0.2 and hashedrekord 0.0.2 (Rekor v2).
-/// Errors: errc::sigstore_entry_kind, errc::sigstore_entry.
+/// Checks that the body describes this payload, signature and signer. It supports dsse 0.0.1 (Rekor
+/// v1), and dsse 0.0.2 and hashedrekord 0.0.2 (Rekor v2). Errors: errc::sigstore_entry_kind,
+/// errc::sigstore_entry.
 Result<void> check_log_body(const LogEntry& entry, const LoggedSignature& about) {
   for (const BodyForm& form : body_forms) {
     if (entry.kind != form.kind || entry.version != form.version) continue;
@@ -125,7 +126,7 @@ Result<const TrustedLog*> log_of(const LogEntry& entry, const TrustedRoot& root)
   return &*found;
 }
 
-/// Whether one signature of the note is by the log's key, under the hint that its id gives.
+/// True if the log's key signed the note, with the key hint derived from the log's ID.
 bool is_signed_by(const tlog::Note& note, const TrustedLog& log) {
   constexpr std::size_t hint_size = 4;
   return std::ranges::any_of(note.list(), [&](const tlog::NoteSignature& one) {
@@ -147,7 +148,7 @@ Result<void> check_proof(const LogEntry& entry, const TrustedLog& log) {
   return same ? ok() : entry_fails(errc::sigstore_checkpoint);
 }
 
-/// The promise is over canonical JSON (RFC 8785) of what the log stored.
+/// The signed entry timestamp covers the canonical JSON (RFC 8785) of the stored entry.
 std::string promised_text(const LogEntry& entry) {
   const json out{{"body", to_base64(entry.body)},
                  {"integratedTime", entry.time->value / 1000},
@@ -156,7 +157,7 @@ std::string promised_text(const LogEntry& entry) {
   return print_json(out);
 }
 
-/// The time that the log vouches for; nothing without a promise.
+/// Returns the time in the signed entry timestamp, or nothing if the entry has none.
 Result<std::optional<UnixMillis>> promised_time(const LogEntry& entry, const TrustedLog& log) {
   if (entry.promise.empty()) return std::optional<UnixMillis>{};
   if (!entry.time || !log.key.verifies_der(bytes_of(promised_text(entry)), entry.promise)) {

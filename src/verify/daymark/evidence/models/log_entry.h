@@ -1,5 +1,5 @@
-// Entries of transparency logs (Rekor), verified offline: that the entry is about this signature,
-// that it is a leaf of the tree whose head the log signed, and when the log took it in.
+// Verifies an entry of a transparency log (Rekor) offline: that it describes this signature, that
+// it is in the tree of a signed checkpoint, and when it was logged.
 #pragma once
 
 #include <string>
@@ -14,18 +14,18 @@ namespace daymark::evidence {
 struct LoggedSignature {
   std::string_view payload;
   ByteView signature;
-  /// DER of the signer's certificate; empty where a key signed.
+  /// DER of the signer's certificate; empty if a key signed.
   ByteView certificate;
   /// SubjectPublicKeyInfo of the key, where there is no certificate.
   ByteView key;
 };
 
-/// An entry whose checks all held. Only verify_log_entry makes one.
+/// An entry that passed all checks. Only verify_log_entry constructs one.
 class VerifiedLogEntry {
  public:
   [[nodiscard]] const std::string& log() const { return log_; }
 
-  /// When the log took it in; nothing where no promise vouches for a time.
+  /// When the entry was logged. It is empty without a signed entry timestamp.
   [[nodiscard]] std::optional<UnixMillis> time() const { return time_; }
 
  private:

@@ -92,7 +92,7 @@ Result<ModelResource> read_model_resource(const json& value) {
 Result<void> read_serialization(const json& value, ModelStatement& out) {
   const bool whole =
       text_field(value, "method") == "files" && text_field(value, "hash_type") == "sha256";
-  // Links would let the same statement mean files elsewhere.
+  // With symbolic links, the statement could refer to files outside the model.
   const bool plain = json_field(value, "allow_symlinks") == false;
   const json& ignored = json_field(value, "ignore_paths");
   if (!whole || !plain || !(ignored.is_null() || ignored.is_array())) return statement_refused();

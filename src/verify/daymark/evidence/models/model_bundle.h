@@ -13,13 +13,13 @@
 
 namespace daymark::evidence {
 
-/// Largest bundle that is looked at: a million files.
+/// The maximum size of a bundle, which is enough for a million files.
 inline constexpr std::size_t model_bundle_max = 512UL << 20;
 
 struct ModelBundle {
-  /// SHA-256 of the signer's PEM in hexadecimal; empty where certificates are given.
+  /// SHA-256 of the signer's PEM in hexadecimal; empty if certificates are given.
   std::string key_hint;
-  /// DER, the signer's first; empty where a key is named.
+  /// DER, the signer's first; empty if a key is named.
   std::vector<std::vector<Byte>> certificates;
   /// Entries of transparency logs, and timestamps (TimeStampResp, DER): model_proof.h judges them.
   std::vector<LogEntry> log_entries;
@@ -32,8 +32,8 @@ struct ModelBundle {
 /// How a bundle names a key: SHA-256 of its canonical PEM, in hexadecimal.
 [[nodiscard]] std::string model_key_hint(const VerifyingKey& key);
 
-/// A key that stands there itself, as model_signing wrote it before 1.1, becomes a hint.
-/// Errors: errc::model_bundle_size; errc::model_bundle.
+/// An embedded key, as model_signing wrote it before 1.1, is converted to a hint. Errors:
+/// errc::model_bundle_size, errc::model_bundle.
 [[nodiscard]] Result<ModelBundle> parse_model_bundle(std::string_view text);
 
 /// What the signature covers: PAE (DSSE v1).
@@ -49,7 +49,7 @@ struct ModelStatement {
   /// SHA-256 over the digests of the resources in their order.
   Digest digest{};
   std::vector<ModelResource> resources;
-  /// Chosen by the signer: nothing at or below them is judged.
+  /// Paths that the signer excluded. Nothing at or below them is verified.
   std::vector<std::string> ignored;
 };
 

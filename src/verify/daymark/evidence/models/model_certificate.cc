@@ -58,7 +58,7 @@ Result<Digest> key_hash_of(X509* certificate) {
   return crypto::sha256(ByteView(der, static_cast<std::size_t>(size)));
 }
 
-/// The hash of the issuer's key, where the way to a root is there at that time.
+/// Returns the hash of the issuer's key if the chain to a root is valid at that time.
 Result<Digest> issuer_at(X509* leaf, const CertificateStore& store, UnixMillis time) {
   const StoreContextOwner context(X509_STORE_CTX_new());
   const bool ready = context && X509_STORE_CTX_init(context.get(), store.roots.get(), leaf,
@@ -77,7 +77,7 @@ Result<Digest> issuer_at(X509* leaf, const CertificateStore& store, UnixMillis t
   return key_hash_of(sk_X509_value(chain, sk_X509_num(chain) > 1 ? 1 : 0));
 }
 
-/// Certificates that came with the bundle help to find the way, and are trusted with nothing.
+/// Adds the bundle's certificates as untrusted intermediates.
 bool add_others(CertificateStore& store, const std::vector<std::vector<Byte>>& certificates) {
   for (std::size_t i = 1; i < certificates.size(); ++i) {
     X509Owner one = certificate_of_der(certificates[i]);
@@ -87,7 +87,7 @@ bool add_others(CertificateStore& store, const std::vector<std::vector<Byte>>& c
   return true;
 }
 
-/// One that leads there at all of the times.
+/// Finds an issuer whose chain is valid at all of the times.
 Result<Digest> issuer_of(const std::vector<std::vector<Byte>>& certificates, X509* leaf,
                          CertificateStore store, std::span<const UnixMillis> times) {
   if (store.trusted == 0 || times.empty() || !add_others(store, certificates)) {
@@ -118,7 +118,7 @@ std::string subject_of(X509* certificate) {
   return text ? text.get() : "";
 }
 
-/// Printable, and not longer than anybody reads; empty otherwise.
+/// Returns an empty string if the text is unprintable or too long.
 std::string asn1_text(const ASN1_STRING* value) {
   const std::string out(
       text_of({ASN1_STRING_get0_data(value), static_cast<std::size_t>(ASN1_STRING_length(value))}));
@@ -145,7 +145,7 @@ std::string identity_of(const X509* leaf) {
   return other ? asn1_text(name->d.otherName->value->value.utf8string) : "";
 }
 
-/// Content of an extension that stands there once; null otherwise.
+/// Returns null unless the extension occurs exactly once.
 const ASN1_OCTET_STRING* extension_of(const X509* leaf, const char* oid) {
   const ObjectOwner object(OBJ_txt2obj(oid, 1));
   const int at = X509_get_ext_by_OBJ(leaf, object.get(), -1);

@@ -13,7 +13,7 @@
 
 namespace daymark::evidence {
 
-/// Most files of one model.
+/// The maximum number of files in one model.
 inline constexpr std::size_t model_files_max = 1UL << 20;
 
 struct ModelFile {
@@ -34,22 +34,21 @@ struct ModelFile {
 /// Whether the name is one of `ignored`, or lies below one.
 [[nodiscard]] bool is_left_out(std::string_view name, std::span<const std::string> ignored);
 
-/// Every file of the folder, in the order of names (bytewise), but those at or below `ignored`.
-/// Nothing is followed: a link, device or pipe that isn't ignored refuses the whole. A path that is
-/// a file itself is a model of one file.
-/// Errors: errc::model_symlink, errc::model_path for names that are not plain,
-/// errc::file_not_opened, errc::file_too_large for too many files; the subject is the name.
+/// Lists the files in the directory, sorted bytewise by name, except those at or below `ignored`. A
+/// link, device or pipe that is not ignored is an error. If the path is a file, the model has only
+/// that file. Errors, with the name as the subject: errc::model_symlink, errc::model_path for a
+/// name that is not plain, errc::file_not_opened, errc::file_too_large for too many files.
 [[nodiscard]] Outcome<std::vector<ModelFile>> list_model(const std::string& folder,
                                                          std::span<const std::string> ignored);
 
 struct HashOptions {
   /// 0: as many as the machine has cores.
   unsigned threads = 0;
-  /// A file that keeps digests of finished files, so that a later run goes on where this one ended;
-  /// empty for none. A digest counts only for the same path, size, times and inode. It is written
-  /// whole or not at all, every few seconds and at the end.
+  /// The path of a cache of digests that lets an interrupted run resume, or empty. A digest is
+  /// reused only for the same path, size, times and inode. The cache is written atomically, every
+  /// few seconds and at the end.
   std::string cache;
-  /// Called now and then, by the calling thread, with bytes done and in all.
+  /// Called periodically on the calling thread, with the bytes hashed and the total.
   std::function<void(std::uint64_t done, std::uint64_t total)> progress;
 };
 

@@ -1,4 +1,4 @@
-// Hashing of a model's files, many at once.
+// Hashes a model's files in parallel.
 #include <algorithm>
 #include <atomic>
 #include <cerrno>
@@ -39,7 +39,7 @@ class DigestCache {
  public:
   explicit DigestCache(std::string path) : path_(std::move(path)) {
     const auto text = path_.empty() ? Outcome<std::string>{} : read_text(path_, cache_size_max);
-    // A cache that is missing or damaged costs time, nothing else.
+    // A missing or damaged cache is ignored.
     if (text) read(*text);
   }
 
@@ -150,7 +150,7 @@ class HashRun {
     changed_.notify_one();
   }
 
-  /// Shows progress and saves the cache until all workers are through.
+  /// Reports progress and saves the cache until all workers have finished.
   void watch(std::size_t workers) {
     auto saved = std::chrono::steady_clock::now();
     std::unique_lock lock(mutex_);
@@ -159,7 +159,7 @@ class HashRun {
       if (options_.progress) options_.progress(done_, total_);
       if (std::chrono::steady_clock::now() - saved < save_every) continue;
       saved = std::chrono::steady_clock::now();
-      // What can't be saved now is told at the end.
+      // A failure to save is reported at the end.
       (void)cache_.save();
     }
   }
@@ -225,7 +225,7 @@ Outcome<Descriptor> open_beneath(const std::string& folder, const std::string& n
     if (!file.is_open()) return refused();
     return file;
   }
-  // Whoever names the model may name it by a link; below it there are none.
+  // The model's directory may be a symbolic link, but nothing inside it may.
   Descriptor at(::open(folder.c_str(), O_RDONLY | O_CLOEXEC | O_DIRECTORY));
   std::string_view rest = name;
   while (at.is_open()) {

@@ -35,8 +35,7 @@ Result<Digest> digest_of(const std::string& base64) {
   return array_of<sizeof(Digest)>(*bytes);
 }
 
-/// Rekor's ids have 32 bytes. A shorter one is filled up with zeros, so that it is no log's that a
-/// trust root can name.
+/// Rekor's IDs have 32 bytes. A shorter one is padded with zeros, so it matches no trusted log.
 Result<Digest> log_id_of(const json& value) {
   const auto bytes = base64_field(json_field(value, "logId"), "keyId");
   Digest out{};

@@ -1,5 +1,5 @@
-// What a Sigstore bundle brings beside signature and signer: entries of transparency logs and
-// timestamps (RFC 3161). Parsed only; log_entry.h and timestamp_token.h verify them.
+// The transparency log entries and timestamps (RFC 3161) in a Sigstore bundle. They are only parsed
+// here; log_entry.h and timestamp_token.h verify them.
 #pragma once
 
 #include <cstdint>
@@ -12,10 +12,10 @@
 
 namespace daymark::evidence {
 
-/// Most entries, and most timestamps, of one bundle.
+/// The maximum number of entries in a bundle, and of timestamps.
 inline constexpr std::size_t model_proofs_max = 16;
 
-/// Checks that an entry is a leaf of a log's tree.
+/// A proof that an entry is a leaf of a log's tree.
 struct LogProof {
   /// The leaf's place in this tree, which may be a shard of the log.
   LeafIndex index;
@@ -33,9 +33,9 @@ struct LogEntry {
   std::string version;
   /// The place in the log as a whole.
   std::uint64_t index = 0;
-  /// When the log says that it took the entry in; what vouches for it is the promise alone.
+  /// When the log claims to have added the entry. Only `promise` authenticates this time.
   std::optional<UnixMillis> time;
-  /// Signed entry timestamp; empty where there is none.
+  /// Signed entry timestamp; empty if there is none.
   std::vector<Byte> promise;
   std::optional<LogProof> proof;
   /// The leaf's data.

@@ -1,4 +1,4 @@
-// Members of Sigstore's JSON (protobuf-specs: bundle v0.3, trusted root v0.1).
+// Reads parts of Sigstore's JSON (protobuf-specs: bundle v0.3, trusted root v0.1).
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -8,7 +8,7 @@
 
 namespace daymark::evidence::sigstore {
 
-/// A member in base64 that is not empty; empty where it is absent or malformed.
+/// Decodes a base64 field. The result is empty if the field is missing or malformed.
 [[nodiscard]] std::vector<Byte> base64_field(const nlohmann::json& object, const char* name);
 
 /// Errors: errc::model_bundle.

@@ -1,4 +1,4 @@
-// Files below a folder, opened without following any link.
+// Files below a directory, opened without following any link.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@
 
 namespace daymark::evidence {
 
-/// An open file or folder.
+/// An open file or directory.
 class Descriptor {
  public:
   explicit Descriptor(int file) : file_(file) {}
@@ -40,13 +40,14 @@ class Descriptor {
 
 [[nodiscard]] ModelFile model_file_of(const struct stat& status, std::string name);
 
-/// What lies at a path. Errors: errc::model_symlink for anything but a file; errc::file_not_opened.
+/// Describes the file at a path. Errors: errc::model_symlink for anything but a regular file,
+/// errc::file_not_opened.
 [[nodiscard]] Outcome<ModelFile> model_file_at(const std::string& path, std::string name);
 
-/// Opens part after part. Errors: errc::model_symlink, errc::model_missing.
+/// Opens the path one component at a time. Errors: errc::model_symlink, errc::model_missing.
 [[nodiscard]] Outcome<Descriptor> open_beneath(const std::string& folder, const std::string& name);
 
-/// The signer's paths to leave out, with the bundle where it lies within the model.
+/// Adds the bundle to the ignored paths if it is inside the model.
 [[nodiscard]] std::vector<std::string> with_bundle(const ModelPlace& place,
                                                    std::vector<std::string> ignored);
 

@@ -54,7 +54,8 @@ Result<void> judge_entries(const ModelBundle& bundle, const TrustedRoot& root,
                      time ? "at " + to_rfc3339(*time) : "at an unverified time")});
   }
   if (held == 0) return fail(errc::sigstore_log_unknown, field::logged_signature);
-  // Who logs sees one history; who verifies offline sees one checkpoint.
+  // An offline verifier sees one checkpoint, so it cannot tell whether the log shows everyone the
+  // same history.
   out.grounds.push_back(
       {"one history",
        Finding::not_judged,

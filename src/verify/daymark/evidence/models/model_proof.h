@@ -1,5 +1,5 @@
-// What a model's bundle proves besides its signature, by the asker's trust root: entries of
-// transparency logs, timestamps, the certificate's own log; and what stays open, by name.
+// Verifies a bundle's log entries, timestamps and certificate transparency against the caller's
+// trust root, and lists what could not be checked.
 #pragma once
 
 #include <string>
@@ -12,12 +12,12 @@
 
 namespace daymark::evidence {
 
-/// What became of one part of the proof.
+/// The result of one check.
 struct ProofGround {
   /// "log entry", "timestamp", "certificate log", "identity", "envelope hash", "one history".
   std::string_view question;
   Finding finding = Finding::not_judged;
-  /// The rule, where it did not hold.
+  /// The reason, if the check failed.
   Error reason;
   /// Which log, which time, or why it is not judged.
   std::string words;
@@ -25,15 +25,15 @@ struct ProofGround {
 
 struct ModelProof {
   std::vector<ProofGround> grounds;
-  /// When the signature was made, by each of those that vouch for a time.
+  /// The signing time according to each log or timestamp authority that vouches for one.
   std::vector<UnixMillis> times;
 };
 
-/// Judges entries and timestamps. Where the root names logs, at least one entry must be by one of
-/// them; an entry by one that fails refuses the whole. Without logs or authorities in the root the
-/// parts that came are listed as not judged. A timestamp that no authority of the root stands
-/// behind is listed as unknown and vouches for no time. Errors: those of verify_log_entry;
-/// errc::sigstore_log_missing; errc::sigstore_timestamp_form, errc::sigstore_timestamp_other.
+/// Verifies the log entries and timestamps. If the root has logs, at least one entry must be from
+/// one of them, and any invalid entry from them is an error. If the root has no logs or
+/// authorities, those parts are listed as not judged. A timestamp from an untrusted authority is
+/// listed as unknown and gives no time. Errors: those of verify_log_entry,
+/// errc::sigstore_log_missing, errc::sigstore_timestamp_form, errc::sigstore_timestamp_other.
 [[nodiscard]] Result<ModelProof> judge_proof(const ModelBundle& bundle, const TrustedRoot& root,
                                              const LoggedSignature& about);
 

@@ -1,4 +1,4 @@
-// Models signed and verified whole (OpenSSF model signing 1.0).
+// Signs and verifies whole models (OpenSSF model signing 1.0).
 #pragma once
 
 #include <optional>
@@ -15,25 +15,25 @@
 
 namespace daymark::evidence {
 
-/// Largest text of authorities.
+/// The maximum size of ModelTrust::authorities.
 inline constexpr std::size_t model_authorities_max = 1UL << 20;
 
-/// Whom the asker trusts: a key, or certificates. Those of a trust root count where neither a key
-/// nor `authorities` are given.
+/// The key or certificates that the caller trusts. The trust root's certificates are used only if
+/// `key` and `authorities` are both empty.
 struct ModelTrust {
   std::optional<VerifyingKey> key;
   /// Certificates (PEM, at most 1 MiB): roots, and issuers below them.
   std::string authorities;
-  /// When the signer's certificates must be valid, where no log and no timestamp tells the time of
-  /// the signature.
+  /// The time at which the signer's certificates must be valid, if no log or timestamp gives the
+  /// signing time.
   UnixMillis as_of;
-  /// Logs and authorities for what else the bundle brings; empty: nothing of it is judged.
+  /// The trusted logs and timestamp authorities. If it is empty, those parts are not checked.
   TrustedRoot root = {};  // NOLINT(readability-redundant-member-init)
-  /// Whom a Sigstore certificate must name, and who must vouch for the name; empty: not asked.
+  /// The identity and issuer that a Sigstore certificate must have. Empty values are not checked.
   std::string identity = {};  // NOLINT(readability-redundant-member-init)
   std::string issuer = {};    // NOLINT(readability-redundant-member-init)
-  /// Paths where files may lie that were not signed, beside usual_ignored_paths (model_ignored.h).
-  /// What was signed is judged wherever it lies.
+  /// Paths that may contain unsigned files, besides usual_ignored_paths (model_ignored.h). Signed
+  /// files are verified even there.
   std::vector<std::string> ignored = {};  // NOLINT(readability-redundant-member-init)
 
   /// Whether certificates are judged by the authorities of the root.
@@ -46,11 +46,11 @@ struct ModelVerdict {
   Verdict verdict = Verdict::refused;
   /// errc::model_good, or the rule that failed.
   Error reason;
-  /// The file that broke it; empty where it is about none.
+  /// The file that failed, or empty.
   std::string file;
   /// SHA-256 of the signer's key.
   std::string signer;
-  /// Subject of the signer's certificate; empty where a key was given.
+  /// Subject of the signer's certificate; empty if a key was given.
   std::string certificate;
   std::string name;
   std::string digest;
@@ -63,16 +63,16 @@ struct ModelVerdict {
   std::string issuer;
   /// What else the bundle proves, and what of it is not judged.
   ModelProof proof;
-  /// Paths of the asker's, and usual ones, at which files lie that were not signed.
+  /// The caller's and the usual ignored paths that contain unsigned files.
   std::vector<std::string> left_out;
-  /// What was found where the reason failed, such as a size or a certificate's time; may be empty.
+  /// Detail about a failure, such as a size or a certificate's validity. It may be empty.
   std::string detail;
-  /// SHA-256 of what was signed: names and digests of the files, and what is left out. By this a
-  /// list of approved programs names a model.
+  /// The SHA-256 of the signed statement, which has the files' names and digests and the ignored
+  /// paths. A list of approved programs identifies a model by it.
   std::string statement = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// The signed statement of a bundle, whose signature held. Only verify_model_bundle makes one.
+/// A statement with a valid signature. Only verify_model_bundle constructs one.
 class VerifiedStatement {
  public:
   [[nodiscard]] const ModelStatement& statement() const { return statement_; }
@@ -106,14 +106,12 @@ class VerifiedStatement {
   ModelProof proof_;
 };
 
-/// Form, key, signature, digest chain, and what else the bundle brings (model_proof.h). A
-/// certificate must be valid whenever something vouches that the signature was made; one that leads
-/// to the trust root needs such a time, and stands in one of the root's certificate logs where
-/// there are any.
-/// Errors: errc::model_*; errc::model_key where bundle and trust are of different kinds, or the
-/// hint is another key's; errc::model_certificate; those of judge_proof;
-/// errc::sigstore_time_unproven, errc::sigstore_certificate_log, errc::sigstore_identity,
-/// errc::sigstore_issuer.
+/// Verifies the format, the key, the signature, the digests and the proofs (model_proof.h). A
+/// certificate must be valid at every attested signing time. One that chains to the trust root
+/// needs such a time, and must be in one of the root's certificate logs if there are any. Errors:
+/// errc::model_*; errc::model_key if the bundle and the trust are of different kinds or the hint
+/// names another key; errc::model_certificate; those of judge_proof; errc::sigstore_time_unproven,
+/// errc::sigstore_certificate_log, errc::sigstore_identity, errc::sigstore_issuer.
 [[nodiscard]] Result<VerifiedStatement> verify_model_bundle(std::string_view json,
                                                             const ModelTrust& trust);
 
@@ -123,9 +121,9 @@ struct ModelPlace {
   std::string bundle;
 };
 
-/// Undecided where only a trust root stands behind the certificate, and nobody said whom it must
-/// name: such roots certify everybody. Reads the bundle and every file of the folder. Each listed
-/// file must be there and equal, and no other but those that the statement or the asker ignores.
+/// Reads the bundle and every file in the directory. Each listed file must match, and any other
+/// file must be ignored by the statement or the caller. The verdict is undecided if the certificate
+/// rests only on a trust root and no identity was required, because such roots certify anybody.
 [[nodiscard]] ModelVerdict verify_model(const ModelPlace& place, const ModelTrust& trust,
                                         const HashOptions& options);
 
@@ -135,8 +133,8 @@ struct HashedFile {
   Digest digest{};
 };
 
-/// The same for files that the caller hashed; nothing is opened. Names that are not plain are
-/// errc::model_path, one that stands twice errc::model_unlisted.
+/// The same for files that the caller hashed. It opens nothing. A name that is not plain gives
+/// errc::model_path, and a duplicate gives errc::model_unlisted.
 [[nodiscard]] ModelVerdict verify_hashed_model(std::string_view bundle, const ModelTrust& trust,
                                                std::vector<HashedFile> files);
 
@@ -150,8 +148,8 @@ struct ModelSigning {
   std::vector<std::string> ignored;
 };
 
-/// Hashes the folder and gives the bundle as JSON. Errors: errc::key_invalid; those of list_model
-/// and hash_model; errc::model_empty for a folder without files.
+/// Hashes the directory and gives the bundle as JSON. Errors: errc::key_invalid; those of
+/// list_model and hash_model; errc::model_empty for a directory without files.
 [[nodiscard]] Outcome<std::string> sign_model(const ModelPlace& place, const ModelSigning& signing,
                                               const HashOptions& options);
 

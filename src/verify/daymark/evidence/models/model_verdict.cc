@@ -45,15 +45,16 @@ const std::string& name_of_hashed(const HashedFile& one) {
   return one.file.name;
 }
 
-/// What was found where every file is the one that was signed.
+/// The result if every file matches the statement.
 struct CheckedFiles {
   std::uint64_t bytes = 0;
-  /// The asker's paths at which something lies that was not signed.
+  /// The caller's ignored paths that contain unsigned files.
   std::vector<std::string> left_out;
 };
 
-/// The statement's resources in the order of names, which must be those of `files`, in that order.
-/// Errors: errc::model_missing, errc::model_unlisted; the subject is the name.
+/// Returns the statement's resources sorted by name. They must have the same names as `files`,
+/// which is sorted too. Errors: errc::model_missing, errc::model_unlisted, with the name as the
+/// subject.
 Outcome<std::vector<ModelResource>> matched_resources(const std::vector<ModelFile>& files,
                                                       const ModelStatement& statement) {
   std::vector<ModelResource> out = statement.resources;
@@ -70,7 +71,7 @@ Outcome<std::vector<ModelResource>> matched_resources(const std::vector<ModelFil
   return out;
 }
 
-/// The subject is the file that broke it, the detail what was found there.
+/// The failure's subject is the file that failed.
 ModelVerdict refused_model(const Failure& reason) {
   ModelVerdict out;
   out.reason = reason.error;
@@ -79,11 +80,11 @@ ModelVerdict refused_model(const Failure& reason) {
   return out;
 }
 
-/// A refusal of the bundle with what it states: of a certificate out of its time, the time.
+/// Adds detail from the bundle to an error: the certificate's validity, or the key that it names.
 Failure refusal_in_words(const Error& reason, std::string_view bundle) {
-  const bool telling =
+  const bool has_detail =
       reason.code == errc::model_certificate_time || reason.code == errc::model_key;
-  const auto parsed = telling ? parse_model_bundle(bundle) : Result<ModelBundle>(fail(reason));
+  const auto parsed = has_detail ? parse_model_bundle(bundle) : Result<ModelBundle>(fail(reason));
   if (!parsed) return reason;
   if (reason.code == errc::model_certificate_time) {
     return {reason, "", certificate_span_words(parsed->certificates)};
@@ -92,7 +93,7 @@ Failure refusal_in_words(const Error& reason, std::string_view bundle) {
   return {reason, "", "it names certificates; use --ca or --trust-root to specify whom to trust"};
 }
 
-/// `files`: what they hold, or which of them broke the statement.
+/// `files` is the result of comparing the files with the statement.
 ModelVerdict conclude_model(const VerifiedStatement& verified, const ModelTrust& trust,
                             const Outcome<CheckedFiles>& files) {
   ModelVerdict out;
@@ -121,8 +122,8 @@ ModelVerdict conclude_model(const VerifiedStatement& verified, const ModelTrust&
   return out;
 }
 
-/// Takes away what the signer left out, and of the asker's paths what was not signed; returns those
-/// of the asker's that had something.
+/// Removes the files that the signer ignored, and the unsigned files in the caller's ignored paths.
+/// Returns those of the caller's paths that had such files.
 std::vector<std::string> take_ignored(const ModelStatement& statement, const ModelTrust& trust,
                                       std::vector<HashedFile>& files) {
   std::vector<std::string> asked = trust.ignored;
@@ -162,7 +163,7 @@ Outcome<CheckedFiles> check_hashed(std::vector<HashedFile> files, const ModelSta
   return out;
 }
 
-/// The key that the bundle itself states, for a certificate or the asker's key.
+/// The key that the bundle itself states, for a certificate or the caller's key.
 LoggedSignature logged_by(const ModelBundle& bundle, const ModelTrust& trust) {
   LoggedSignature out{bundle.payload, bundle.signature, {}, {}};
   if (trust.key) {
@@ -185,12 +186,12 @@ Result<ModelSigner> signer_of(const ModelBundle& bundle, const ModelTrust& trust
     return certified_signer(bundle.certificates, authorities, {&trust.as_of, 1});
   }
   auto out = certified_signer(bundle.certificates, authorities, proof.times);
-  // Nobody asked about a time: the proofs state it.
+  // The time came from the proofs and not from the caller.
   const bool outside = !out && out.error().code == errc::model_certificate_time;
   return outside ? fail(errc::model_certificate, field::certificate) : std::move(out);
 }
 
-/// Who the certificate names, as far as that was asked.
+/// Checks the certificate's identity and issuer, if the caller required them.
 Result<void> judge_identity(const ModelSigner& signer, const ModelTrust& trust, ModelProof& out) {
   if (trust.key) return ok();
   if (!trust.identity.empty() && signer.identity != trust.identity) {
@@ -228,7 +229,7 @@ Result<void> judge_certificate_log(const ModelBundle& bundle, const ModelSigner&
   return ok();
 }
 
-/// Signed files that lie where the asker leaves out what was not signed: they are judged like all.
+/// Adds the signed files in the caller's ignored paths, which must still be verified.
 Outcome<void> add_signed(const std::string& folder, const IgnoredPaths& ignored,
                          const ModelStatement& statement, std::vector<ModelFile>& files) {
   for (const ModelResource& one : statement.resources) {
@@ -243,10 +244,10 @@ Outcome<void> add_signed(const std::string& folder, const IgnoredPaths& ignored,
   return {};
 }
 
-/// Those of the asker's paths at which something lies that was not signed.
-std::vector<std::string> found_beside(const std::string& folder,
-                                      const std::vector<std::string>& paths,
-                                      const ModelStatement& statement) {
+/// Returns the caller's ignored paths that contain unsigned files.
+std::vector<std::string> paths_with_unsigned_files(const std::string& folder,
+                                                   const std::vector<std::string>& paths,
+                                                   const ModelStatement& statement) {
   std::vector<std::string> out;
   for (const std::string& path : paths) {
     std::error_code code;
@@ -275,11 +276,11 @@ Outcome<CheckedFiles> check_files(const ModelPlace& place, const ModelStatement&
     if (digests[i] != sorted[i].digest) return refuse(errc::model_changed, sorted[i].name);
     out.bytes += files[i].size;
   }
-  out.left_out = found_beside(place.folder, beside, statement);
+  out.left_out = paths_with_unsigned_files(place.folder, beside, statement);
   return out;
 }
 
-/// The size is asked first: half a gigabyte takes seconds to read.
+/// Checks the size first, because reading half a gigabyte takes seconds.
 Outcome<std::string> read_bundle(const std::string& path) {
   std::error_code code;
   const std::uintmax_t size = std::filesystem::file_size(path, code);
@@ -321,7 +322,8 @@ std::string to_json(const ModelVerdict& verdict) {
 
 Result<VerifiedStatement> verify_model_bundle(std::string_view json, const ModelTrust& trust) {
   DAYMARK_TRY(const ModelBundle bundle, parse_model_bundle(json));
-  // Its form decides which rules the signature follows, so an older one is named first.
+  // The statement's version decides how it is signed, so an old version is reported before the
+  // signature is checked.
   DAYMARK_TRY(ModelStatement statement, parse_model_statement(bundle.payload));
   if (bundle.certificates.empty() != trust.key.has_value()) return fail(errc::model_key);
   DAYMARK_TRY(ModelProof proof, judge_proof(bundle, trust.root, logged_by(bundle, trust)));

@@ -31,8 +31,8 @@ ByteView octets_of(const ASN1_OCTET_STRING* text) {
   return {ASN1_STRING_get0_data(text), static_cast<std::size_t>(ASN1_STRING_length(text))};
 }
 
-/// SHA-256 to SHA-512 of the signature.
-bool is_over(TS_TST_INFO* info, ByteView signature) {
+/// True if the imprint is a SHA-2 hash (256 to 512 bits) of the signature.
+bool has_imprint_of(TS_TST_INFO* info, ByteView signature) {
   TS_MSG_IMPRINT* const imprint = TS_TST_INFO_get_msg_imprint(info);
   const ASN1_OBJECT* algorithm = nullptr;
   X509_ALGOR_get0(&algorithm, nullptr, nullptr, TS_MSG_IMPRINT_get_algo(imprint));
@@ -57,8 +57,8 @@ Result<UnixMillis> stated_time(TS_TST_INFO* info) {
   return UnixMillis{static_cast<std::int64_t>(timegm(&parts)) * 1000};
 }
 
-/// The certificates at that time, in a context that owns them.
-bool stands_behind(TS_RESP* response, const TrustedAuthority& authority, UnixMillis time) {
+/// Verifies the response with the authority's certificates, as of that time.
+bool is_timestamp_from(TS_RESP* response, const TrustedAuthority& authority, UnixMillis time) {
   CertificateStore store = store_of_ders(authority.certificates);
   const TimestampContext context(TS_VERIFY_CTX_new());
   if (store.trusted == 0 || !context || !authority.valid.covers(time)) return false;
@@ -67,7 +67,7 @@ bool stands_behind(TS_RESP* response, const TrustedAuthority& authority, UnixMil
   X509_VERIFY_PARAM_set_auth_level(rules, 2);
   (void)TS_VERIFY_CTX_set_store(context.get(), store.roots.release());
   (void)TS_VERIFY_CTX_set_certs(context.get(), store.others.release());
-  // The imprint is compared before; policy and nonce were nobody's question.
+  // The imprint was compared earlier. There is no expected policy or nonce.
   (void)TS_VERIFY_CTX_set_flags(
       context.get(), static_cast<int>(TS_VFY_SIGNATURE | TS_VFY_VERSION | TS_VFY_SIGNER));
   return TS_RESP_verify_response(context.get(), response) == 1;
@@ -81,10 +81,10 @@ Result<UnixMillis> verify_timestamp(ByteView response, ByteView signature,
   const ResponseOwner parsed = response_of(response);
   TS_TST_INFO* const info = parsed ? TS_RESP_get_tst_info(parsed.get()) : nullptr;
   if (info == nullptr) return timestamp_fails(errc::sigstore_timestamp_form);
-  if (!is_over(info, signature)) return timestamp_fails(errc::sigstore_timestamp_other);
+  if (!has_imprint_of(info, signature)) return timestamp_fails(errc::sigstore_timestamp_other);
   DAYMARK_TRY(const UnixMillis time, stated_time(info));
   const bool held = std::ranges::any_of(authorities, [&](const TrustedAuthority& one) {
-    return stands_behind(parsed.get(), one, time);
+    return is_timestamp_from(parsed.get(), one, time);
   });
   return held ? Result<UnixMillis>(time) : timestamp_fails(errc::sigstore_timestamp);
 }

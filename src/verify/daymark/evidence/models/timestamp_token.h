@@ -1,5 +1,5 @@
-// Timestamps by an authority (RFC 3161): that a signature existed at a time. The structures and
-// their signatures are OpenSSL's business.
+// Verifies RFC 3161 timestamps, which show that a signature existed at some time. OpenSSL parses
+// them and checks their signatures.
 #pragma once
 
 #include <span>
@@ -8,14 +8,13 @@
 
 namespace daymark::evidence {
 
-/// Largest response that is looked at.
+/// Largest response that is accepted.
 inline constexpr std::size_t timestamp_size_max = 64UL << 10;
 
-/// The time that a TimeStampResp (DER, nothing behind it) states for `signature`. Whoever signed it
-/// must lead to one of the authorities at that time, be for timestamps alone (RFC 3161 §2.3), and
-/// the authority must have been in use then.
-/// Errors: errc::sigstore_timestamp_form; errc::sigstore_timestamp_other where it is over something
-/// else; errc::sigstore_timestamp where no authority stands behind it.
+/// Returns the time that a TimeStampResp (DER, without trailing bytes) gives for `signature`. Its
+/// signer must be certified only for timestamps (RFC 3161 §2.3), and chain to an authority that was
+/// valid at that time. Errors: errc::sigstore_timestamp_form; errc::sigstore_timestamp_other if it
+/// covers other data; errc::sigstore_timestamp if its signer is not trusted.
 [[nodiscard]] Result<UnixMillis> verify_timestamp(ByteView response, ByteView signature,
                                                   std::span<const TrustedAuthority> authorities);
 

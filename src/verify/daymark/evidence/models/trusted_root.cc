@@ -67,7 +67,7 @@ Result<TrustedAuthority> read_authority(const json& value) {
   return out;
 }
 
-/// The members of a list that may be absent.
+/// Returns the items of an optional list.
 Result<std::vector<json>> parts_of(const json& document, const char* name) {
   const json& list = json_field(document, name);
   if (list.is_null()) return std::vector<json>{};

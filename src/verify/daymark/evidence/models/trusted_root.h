@@ -1,5 +1,6 @@
-// Whom the asker trusts for what a Sigstore bundle brings: Sigstore's own trusted_root.json
-// (protobuf-specs, trusted root v0.1), or single keys and certificates. Nothing is built in.
+// The logs and authorities that the caller trusts for Sigstore bundles. They come from Sigstore's
+// trusted_root.json (protobuf-specs, trusted root v0.1), or from single keys and certificates.
+// Nothing is built in.
 #pragma once
 
 #include <optional>
@@ -15,7 +16,7 @@ namespace daymark::evidence {
 /// Largest file of a trust root.
 inline constexpr std::size_t trusted_root_max = 1UL << 20;
 
-/// When a key or authority was in use; without an end it still is.
+/// When a key or authority was valid. Without an end, it still is.
 struct TrustedSpan {
   UnixMillis from;
   std::optional<UnixMillis> until;
@@ -35,7 +36,7 @@ struct TrustedLog {
 
 struct TrustedAuthority {
   std::string name;
-  /// DER, in any order; those that signed themselves are trusted, the others only lead there.
+  /// DER, in any order. Self-signed certificates are trusted, and the others are intermediates.
   std::vector<std::vector<Byte>> certificates;
   TrustedSpan valid;
 };
@@ -45,8 +46,7 @@ struct TrustedRoot {
   std::vector<TrustedLog> certificate_logs;
   std::vector<TrustedAuthority> authorities;
   std::vector<TrustedAuthority> timestamp_authorities;
-  /// Logs whose keys or ids are of a kind that is not read here, by name: nothing by them will
-  /// verify.
+  /// The names of logs with an unsupported key or ID. Their entries cannot be verified.
   std::vector<std::string> unread;
 };
 

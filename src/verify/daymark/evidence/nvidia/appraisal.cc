@@ -39,7 +39,7 @@ std::vector<ReferenceNeed> needs_of(const GenuineDevice& device, std::string_vie
   return {{RimKind::driver, product, device.driver}, {RimKind::vbios, product, device.vbios}};
 }
 
-/// The files for each part of the device, their own signers judged.
+/// Chooses the reference file for each part of the device.
 Result<std::vector<const ReferenceFile*>> choose_all(const std::vector<ReferenceNeed>& needs,
                                                      const VerifyOptions& options) {
   std::vector<const ReferenceFile*> out;
@@ -124,7 +124,7 @@ Answer parts_unknown(Error reason) {
   return {Finding::unknown, reason};
 }
 
-/// Values of all files; the first that is no good is the error.
+/// Collects the values of all files, or returns the error of the first invalid one.
 Result<std::vector<PartValue>> all_values(const VerifyOptions& options) {
   std::vector<PartValue> out;
   for (const DeviceReference& one : options.corims) {
@@ -165,7 +165,7 @@ Answer appraise_parts(const SpdmReport& report, const VerifyOptions& options,
 
 namespace {
 
-/// A letter without its case; 0 for what people put between letters or leave out: "LS_10", "LS10".
+/// Folds the case of a letter, and returns 0 for a separator, so that "LS_10" matches "LS10".
 char bare_letter(char c) {
   if (c == '_' || c == '-') return '\0';
   return ascii_lower(c);
@@ -183,7 +183,7 @@ bool is_same_text(std::string_view allowed, std::string_view value) {
   return bare_text(allowed) == bare_text(value);
 }
 
-/// "GH100" allows every "GH100 A01 GSP BROM"; the longer name only itself.
+/// "GH100" matches "GH100 A01 GSP BROM", but a full name matches only itself.
 bool is_same_model(std::string_view allowed, std::string_view model) {
   const std::string begins = bare_text(allowed);
   const std::string whole = bare_text(model);
@@ -191,7 +191,7 @@ bool is_same_model(std::string_view allowed, std::string_view model) {
          (whole.size() == begins.size() || whole[begins.size()] == ' ');
 }
 
-/// A list of the policy with what the device has.
+/// One list in the policy, and the device's value for it.
 struct Listed {
   std::string_view member;
   const std::vector<std::string>& allowed;
@@ -216,7 +216,7 @@ bool is_held(const EvidenceVerdict& verdict, std::string_view question) {
   });
 }
 
-/// What answers a question that a policy demands.
+/// Tells the user which option supplies a check that the policy demands.
 std::string_view remedy_of(std::string_view question) {
   if (question == "freshness") return ": pass the nonce with --nonce";
   if (question == "revocation") return ": pass OCSP responses with --ocsp";

@@ -1,4 +1,4 @@
-// The questions that come after "genuine": revoked, known, allowed.
+// The checks after a device is found genuine: revocation, reference values and policy.
 #pragma once
 
 #include <span>
@@ -9,24 +9,24 @@
 
 namespace daymark::evidence {
 
-/// Asks for every subject; what was found goes into the verdict. Held where all are good, failed
-/// where one is revoked, unknown in between; not judged without answers.
+/// Checks each subject and records the findings in the verdict. The result is `held` if all are
+/// good, `failed` if one is revoked, `not_judged` without OCSP responses, and otherwise `unknown`.
 [[nodiscard]] Answer appraise_revocation(std::span<const RevocationSubject> subjects,
                                          const VerifyOptions& options, EvidenceVerdict& verdict);
 
-/// Compares the report of the verdict's device with the reference values given. Failed where they
-/// differ or a file given is no good; unknown where none was given for a part of the device or
-/// nobody knows whether its signer was revoked.
+/// Compares the report with the reference values. The result is `failed` if they differ or a file
+/// is invalid. It is `unknown` if a part of the device has no file, or if the revocation status of
+/// a file's signer is unknown.
 [[nodiscard]] Answer appraise_known(const SpdmReport& report, const VerifyOptions& options,
                                     EvidenceVerdict& verdict);
 
-/// The same with CoRIM for the parts that the report's manifest names. Not judged without any;
-/// unknown where none is about the device or the report has no manifest.
+/// The same with CoRIMs, for the parts in the report's manifest. The result is `not_judged` without
+/// CoRIMs, and `unknown` if none applies to the device or the report has no manifest.
 [[nodiscard]] Answer appraise_parts(const SpdmReport& report, const VerifyOptions& options,
                                     EvidenceVerdict& verdict);
 
-/// Holds the verdict so far against the policy. What a policy does not allow is named among the
-/// verdict's facts, with what it allows.
+/// Checks the verdict so far against the policy. A violation is added to the verdict's facts, with
+/// the allowed values.
 [[nodiscard]] Answer appraise_allowed(const VerifyOptions& options, EvidenceVerdict& verdict);
 
 }  // namespace daymark::evidence

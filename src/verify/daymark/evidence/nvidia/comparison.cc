@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::uint32_t video_decoder_index = 35;
 constexpr Byte video_decoder_off = 0x55;
-/// Raw security version, in SPDM's numbers of values.
+/// SPDM's value type for a raw security version.
 constexpr std::uint16_t security_version_type = 0x87;
 
 using GoldenByIndex = std::map<std::uint32_t, const GoldenValue*>;

@@ -10,8 +10,8 @@
 
 namespace daymark::evidence {
 
-/// What became of every reference value and of every block. Numbers are reference indexes, except
-/// in `uncovered`; all lists ascend. golden = matched + mismatched + missing + skipped.
+/// The result for each reference value and block. Numbers are reference indexes, except in
+/// `uncovered`, and all lists are sorted. golden = matched + mismatched + missing + skipped.
 struct Comparison {
   /// Active reference values of all files together, each index once.
   std::size_t golden = 0;
@@ -19,12 +19,12 @@ struct Comparison {
   std::vector<std::uint32_t> mismatched;
   /// The report has no such block.
   std::vector<std::uint32_t> missing;
-  /// Active in two files: nobody can say which is right.
+  /// Indexes that are active in two files, so the right value is unknown.
   std::vector<std::uint32_t> conflicting;
   /// Index 35, where it differs and the report says that the video decoder is switched off: its
   /// firmware is not loaded then.
   std::vector<std::uint32_t> skipped;
-  /// Report blocks for which there is no reference value. NVIDIA's verifiers pass over them.
+  /// Report blocks for which there is no reference value. NVIDIA's verifiers skip them.
   std::vector<std::uint32_t> uncovered;
 };
 

@@ -20,7 +20,7 @@ Result<std::vector<PartValue>> values_of_comid(ByteView bytes) {
   return read_part_values(*triples);
 }
 
-/// Of content that read_corim took: 501({1: [506(<<CoMID>>)]}).
+/// `content` has passed read_corim: 501({1: [506(<<CoMID>>)]}).
 Result<std::vector<PartValue>> values_of_corim(ByteView content) {
   DAYMARK_TRY(const CborTree tree, CborTree::parse(content));
   const auto tags = tree.root().content().find(1);

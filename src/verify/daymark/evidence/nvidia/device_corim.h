@@ -14,8 +14,8 @@ namespace daymark::evidence {
 
 struct PartValue;
 
-/// A CoRIM whose signature held, with its reference values. Only verify_device_corim makes one;
-/// copies share it. Safe from several threads.
+/// A CoRIM with a valid signature, with its reference values. Only verify_device_corim constructs
+/// one; copies share it. Thread-safe.
 class VerifiedDeviceCorim {
  public:
   [[nodiscard]] const VerifiedCorim& corim() const { return corim_; }
@@ -36,14 +36,14 @@ class VerifiedDeviceCorim {
 [[nodiscard]] Result<VerifiedDeviceCorim> verify_device_corim(ByteView file,
                                                               const VerifyingKey& key);
 
-/// A CoRIM as it was given, or why this file is none.
+/// A CoRIM file, verified or with the reason why it is invalid.
 struct DeviceReference {
   /// Printed in the verdict.
   std::string file;
   Result<VerifiedDeviceCorim> corim;
 };
 
-/// What became of the reference values of all files together.
+/// The result of comparing with the reference values of all files.
 struct PartComparison {
   std::size_t matched = 0;
   /// Parts that the device has with another value, or with a lower security version, in words.
@@ -52,8 +52,9 @@ struct PartComparison {
   std::size_t elsewhere = 0;
 };
 
-/// A value matches where the device states the same part with each thing that the value states: one
-/// of its digests, its security version or a higher one where it is a minimum, its raw value.
+/// A reference value matches if the device has the same part and meets everything that the value
+/// specifies: one of its digests, its raw value, and its security version (or a higher one, if that
+/// is a minimum).
 [[nodiscard]] PartComparison compare_parts(const std::vector<PartValue>& stated,
                                            const std::vector<PartValue>& references);
 

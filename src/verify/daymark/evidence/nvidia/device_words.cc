@@ -57,7 +57,7 @@ std::string vbios_words(ByteView data) {
 }
 
 std::string_view mode_words(const SpdmReport& report) {
-  // Drivers before the mode's flag state protected PCIe alone.
+  // Older drivers have no flag for the mode, and report only protected PCIe.
   const auto flag = report.find(OpaqueType::feature_flag);
   if (!flag || flag->empty()) {
     const auto status = report.find(OpaqueType::protected_pcie);

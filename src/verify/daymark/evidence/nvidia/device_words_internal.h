@@ -1,4 +1,4 @@
-// What reports and certificates say of a device, in the words of verdicts.
+// Describes a device for verdicts, from its report and certificates.
 #pragma once
 
 #include <optional>
@@ -9,20 +9,20 @@
 
 namespace daymark::evidence {
 
-/// What models of an architecture begin with, "GH" for "HOPPER" in any letter case; absent for a
-/// name that is not known.
+/// Returns the prefix of an architecture's models, such as "GH" for "HOPPER" in any letter case, or
+/// nothing for an unknown name.
 [[nodiscard]] std::optional<std::string_view> model_prefix_of(std::string_view architecture);
 
-/// A sender's text as it may be printed: at most 32 characters of ASCII.
+/// Makes untrusted text safe to print: at most 32 ASCII characters.
 [[nodiscard]] std::string shown_text(std::string_view text);
 
 /// "96.00.9F.00.01". `data` has at least eight bytes.
 [[nodiscard]] std::string vbios_words(ByteView data);
 
-/// "single GPU", "multi GPU" or "protected PCIe"; empty where the report doesn't say.
+/// "single GPU", "multi GPU" or "protected PCIe"; empty if the report doesn't say.
 [[nodiscard]] std::string_view mode_words(const SpdmReport& report);
 
-/// Of a report whose signature held under `certified`.
+/// The report's signature must have been verified with `certified`.
 [[nodiscard]] GenuineDevice genuine_device(const SpdmReport& report,
                                            const CertifiedDevice& certified);
 

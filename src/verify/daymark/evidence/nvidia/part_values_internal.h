@@ -22,7 +22,7 @@ struct PartDigest {
 };
 
 struct PartValue {
-  /// The environment and the measurement's key as they were encoded; the key is empty where absent.
+  /// The environment and the measurement's key as they were encoded; the key is empty if absent.
   std::vector<Byte> environment;
   std::vector<Byte> key;
   /// Both in diagnostic notation.
@@ -34,7 +34,7 @@ struct PartValue {
   std::optional<std::vector<Byte>> raw;
   /// Blocks of an SPDM report that hold the value.
   std::vector<Byte> blocks;
-  /// Says something that is not compared here.
+  /// True if the value has fields that are not compared.
   bool has_more = false;
 };
 

@@ -17,8 +17,8 @@ Result<void> check_fits(const VerifiedRim& rim, const ReferenceNeed& need, UnixM
   return rim.check_valid_at(as_of);
 }
 
-/// How much an error says about why there is no file for the part.
-int telling(Errc code) {
+/// Ranks errors by how well they explain why no file fits.
+int rank_of_error(Errc code) {
   if (code == errc::rim_missing) return 0;
   if (code == errc::rim_version) return 1;
   if (code == errc::rim_product) return 2;
@@ -35,7 +35,7 @@ Result<const ReferenceFile*> choose_reference(std::span<const ReferenceFile> fil
     const Result<void> fits =
         file.rim ? check_fits(*file.rim, need, as_of) : Result<void>(fail(file.rim.error()));
     if (!fits) {
-      if (telling(fits.error().code) > telling(why.code)) why = fits.error();
+      if (rank_of_error(fits.error().code) > rank_of_error(why.code)) why = fits.error();
       continue;
     }
     if (found != nullptr && !std::ranges::equal(found->rim->golden(), file.rim->golden())) {

@@ -1,4 +1,4 @@
-// Files of reference values as they were given, and which of them is for a device.
+// Chooses the reference value file for a device.
 #pragma once
 
 #include <span>
@@ -15,11 +15,11 @@ namespace daymark::evidence {
 struct ReferenceFile {
   /// Printed in the verdict.
   std::string name;
-  /// Verified, or the reason why it counts for nothing.
+  /// The verified file, or the reason why it is invalid.
   Result<VerifiedRim> rim;
 };
 
-/// What reference values are wanted for.
+/// The part of a device that needs reference values.
 struct ReferenceNeed {
   RimKind kind{};
   /// "GH100", as reference values name products.
@@ -28,12 +28,11 @@ struct ReferenceNeed {
   std::string_view version;
 };
 
-/// The one file for this part of the device that was valid at `as_of`. Files for other parts and
-/// versions may be there, too: they are for other devices.
-/// Errors: errc::rim_ambiguous where two such files differ in their values; if there is none, the
-/// first of: what was wrong with a file that could not be verified, errc::rim_expired or
-/// errc::rim_not_yet_valid of one that fits, errc::rim_product, errc::rim_version of one of this
-/// kind, errc::rim_missing.
+/// Returns the one file for this part that was valid at `as_of`. Files for other parts and versions
+/// are ignored. Errors: errc::rim_ambiguous if two such files have different values. If none fits,
+/// the first of these that applies: the error of an invalid file, errc::rim_expired or
+/// errc::rim_not_yet_valid for a matching file, errc::rim_product, errc::rim_version for a file of
+/// this kind, errc::rim_missing.
 [[nodiscard]] Result<const ReferenceFile*> choose_reference(std::span<const ReferenceFile> files,
                                                             const ReferenceNeed& need,
                                                             UnixMillis as_of);

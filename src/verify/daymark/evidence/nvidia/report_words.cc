@@ -1,4 +1,4 @@
-// An attestation report in words: every byte of it, with the place where it stands.
+// Explains every byte of an attestation report, with its offset.
 #include <algorithm>
 #include <array>
 
@@ -139,7 +139,7 @@ ExplainedField explain_opaque(const OpaqueField& field) {
     out.value = to_hex(field.data);
   } else {
     out.name = fmt::format("opaque {}: {}", type, known->name);
-    // Behind a header the version's bytes stand the other way round.
+    // In the format with a header, the version's bytes are reversed.
     const bool turned = field.value_type != 0 && field.type == OpaqueType::data_version;
     out.value = turned ? to_hex(field.data) : value_words(known->form, field.data);
   }
@@ -192,7 +192,7 @@ class ReportWords {
   std::vector<ExplainedField> out_;
 };
 
-/// Request and the head of the response, which stand behind what was negotiated.
+/// Adds the request and the head of the response, which follow the negotiation messages.
 void add_messages(ReportWords& out, const SpdmReport& report, ByteView bytes) {
   const ByteView request = bytes.subspan(report.negotiation.size());
   const std::string version = report.version == SpdmVersion::v1_1 ? "1.1 (11)" : "1.2 (12)";
@@ -237,7 +237,7 @@ Result<Explanation> explain_report(ByteView report) {
   add_messages(words, parsed, report);
   for (const MeasurementBlock& block : parsed.blocks)
     words.add(block_name(block), block.value, block_words(block));
-  // The device's nonce and the length of the opaque data stand right before it.
+  // The device's nonce and a length field directly precede the opaque data.
   const auto opaque = static_cast<std::size_t>(parsed.opaque_data.data() - report.data());
   words.add("response: the device's own nonce", report.subspan(opaque - 34, 32));
   words.add("response: length of the opaque data", report.subspan(opaque - 2, 2),

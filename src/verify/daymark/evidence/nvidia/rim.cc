@@ -24,7 +24,7 @@ std::unexpected<Error> profile_breach(const xml::Element& element) {
   return fail(errc::rim_profile, field::rim_line, element.line());
 }
 
-/// The elements inside, which must be of these names in this order.
+/// Returns the child elements, which must have these names in this order.
 template <std::size_t N>
 Result<std::vector<xml::Element>> exactly(const xml::Element& element,
                                           const std::array<std::string_view, N>& names) {
@@ -44,7 +44,7 @@ Result<void> only_attribute(const xml::Element& element, std::string_view name,
   return right ? ok() : profile_breach(element);
 }
 
-/// An element that is nothing but an algorithm's name.
+/// Checks an element that only names an algorithm.
 Result<void> only_algorithm(const xml::Element& element, std::string_view algorithm) {
   DAYMARK_CHECK(only_attribute(element, "Algorithm", algorithm));
   const auto inside = element.children();
@@ -116,7 +116,8 @@ Result<std::vector<std::vector<Byte>>> read_key_info(const xml::Element& info) {
   return out;
 }
 
-/// The one form of signature (W3C XML Signature 1.1). Errors: errc::rim_profile, errc::rim_wrapped.
+/// Accepts only one form of signature (W3C XML Signature 1.1). Errors: errc::rim_profile,
+/// errc::rim_wrapped.
 Result<RimSignature> read_rim_signature(const xml::Element& element) {
   DAYMARK_CHECK(no_attributes(element));
   constexpr std::array<std::string_view, 3> names{"SignedInfo", "SignatureValue", "KeyInfo"};

@@ -22,14 +22,15 @@
 
 namespace daymark::evidence {
 
-/// Largest file of reference values that is looked at; real ones have 18 to 26 KB. The parser needs
+/// Largest file of reference values that is accepted; real ones have 18 to 26 KB. The parser needs
 /// at most 64 times the size of the file.
 inline constexpr std::size_t rim_size_max = 256UL << 10;
 /// Certificates in a file: signer, two authorities, root.
 inline constexpr std::size_t rim_certificates = 4;
 /// Most values that one index may have.
 inline constexpr std::size_t rim_alternatives_max = 16;
-/// Most indexes in a file: reference index i is report block i + 1, which is one byte.
+/// The maximum number of indexes in a file: reference index i is report block i + 1, which is one
+/// byte.
 inline constexpr std::size_t rim_measurements_max = 255;
 /// Indexes from here on are for the opaque field of that type: 4133 is type 37.
 inline constexpr std::uint32_t opaque_index_base = 4096;
@@ -41,18 +42,18 @@ inline constexpr std::uint32_t opaque_index_base = 4096;
 struct RimMeasurement {
   std::uint32_t index = 0;
   std::string name;
-  /// An inactive one says nothing about the device.
+  /// Inactive measurements are not compared.
   bool active = false;
   /// Bytes of each value, as stated.
   std::uint32_t size = 0;
-  /// Hexadecimal; any of them is right. At least one, but none beside a minimum.
+  /// The accepted values in hexadecimal. There is at least one, unless `minimum` is set.
   std::vector<std::string> alternatives;
   std::uint32_t line = 0;
   /// The lowest security version that will do.
   std::optional<std::uint32_t> minimum = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// What a file says, before anybody knows who wrote it.
+/// The unverified content of a file.
 struct RimContent {
   std::string tag_id;
   /// "GH100", "GB100", "LS10".
@@ -68,10 +69,10 @@ struct RimContent {
   std::vector<std::vector<Byte>> certificates;
 };
 
-/// Reads a whole file without judging its signature: for people who want to look at it.
-/// Errors: errc::rim_too_large, errc::rim_doctype, errc::rim_xml, errc::rim_form,
-/// errc::rim_wrapped, errc::rim_profile, errc::rim_measurement, errc::rim_index_duplicate,
-/// errc::rim_empty; the offset is the line, in errc::rim_doctype the byte.
+/// Parses a file for display, without verifying its signature. Errors: errc::rim_too_large,
+/// errc::rim_doctype, errc::rim_xml, errc::rim_form, errc::rim_wrapped, errc::rim_profile,
+/// errc::rim_measurement, errc::rim_index_duplicate, errc::rim_empty. The offset is the line, or
+/// the byte for errc::rim_doctype.
 [[nodiscard]] Result<RimContent> read_rim(ByteView text);
 
 /// Reads only the measurements of a tag, which may lack everything else. Errors: as read_rim.
@@ -98,8 +99,8 @@ struct GoldenValue {
 
 struct RevocationSubject;
 
-/// A file whose signature and certificates hold up to the pinned root. Only RimVerifier makes one;
-/// copies share it. Safe from several threads.
+/// A file whose signature and certificate chain are valid under the pinned root. Only RimVerifier
+/// constructs one, and copies share it. Thread-safe.
 class VerifiedRim {
  public:
   [[nodiscard]] RimKind kind() const;
@@ -128,15 +129,15 @@ class VerifiedRim {
   std::shared_ptr<const Parts> parts_;
 };
 
-/// Verifies files up to one root. Safe from several threads.
+/// Verifies files up to one root. Thread-safe.
 class RimVerifier {
  public:
   /// `root_pem` holds one certificate. Errors: errc::chain_pem, errc::chain_certificate.
   [[nodiscard]] static Result<RimVerifier> create(std::string_view root_pem = nvidia_rim_root());
 
-  /// Says nothing about time: ask check_valid_at. Errors: those of read_rim, errc::rim_root,
-  /// errc::rim_chain (offset: the certificate), errc::rim_signature, errc::rim_digest,
-  /// errc::rim_value.
+  /// Does not check validity periods; call check_valid_at for that. Errors: those of read_rim,
+  /// errc::rim_root, errc::rim_chain (offset: the certificate), errc::rim_signature,
+  /// errc::rim_digest, errc::rim_value.
   [[nodiscard]] Result<VerifiedRim> verify(ByteView text) const;
 
  private:

@@ -1,4 +1,4 @@
-// A file of reference values taken apart, its signature checked for form but not verified.
+// A parsed reference value file. The format of its signature is checked, but it is not verified.
 #pragma once
 
 #include "daymark/evidence/nvidia/rim.h"

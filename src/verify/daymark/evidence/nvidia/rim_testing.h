@@ -1,4 +1,4 @@
-// A file of reference values of our own making, signed by a chain of our own: what no vector shows.
+// Builds reference value files that a test chain signs, for cases that no test vector covers.
 #pragma once
 
 #include <string>

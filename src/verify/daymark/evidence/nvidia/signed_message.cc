@@ -10,7 +10,7 @@ namespace {
 constexpr std::string_view signing_prefix = "dmtf-spdm-v1.2.*";
 constexpr std::size_t signing_prefixes = 4;
 constexpr std::string_view signing_purpose = "responder-measurements signing";
-/// The purpose stands at the end of a field of this size.
+/// The purpose is right-aligned in a field of this size.
 constexpr std::size_t signing_purpose_size = 36;
 constexpr std::size_t spdm_hash_size = 48;
 

@@ -1,4 +1,4 @@
-// What a device's signature covers beside the bytes of the report.
+// Builds the message that a device signs for a report, and verifies the signature.
 #pragma once
 
 #include "daymark/evidence/nvidia/chain.h"
@@ -6,8 +6,8 @@
 
 namespace daymark::evidence {
 
-/// The message behind a signature of SPDM 1.2 (DSP0274 1.2, §15): the version four times, the
-/// purpose, the SHA-384 of all bytes before the signature. 148 bytes.
+/// Returns the 148 bytes that SPDM 1.2 signs (DSP0274 1.2, §15): the version four times, the
+/// purpose, and the SHA-384 of all bytes before the signature.
 [[nodiscard]] std::vector<Byte> spdm_signing_message(ByteView signed_bytes);
 
 /// Errors: errc::evidence_signature.

@@ -1,4 +1,4 @@
-// Hands out an SPDM message piece by piece and knows where it stands.
+// Reads an SPDM message field by field, and tracks the offset.
 #pragma once
 
 #include "daymark/base/bytes.h"
@@ -19,7 +19,7 @@ class SpdmCursor {
  public:
   explicit SpdmCursor(ByteView input) : input_(input) {}
 
-  /// A part of `input` that ends before it does; taking more than the part has is `overrun`.
+  /// Reads a part of a larger message. Reading past the part's end gives the error `overrun`.
   SpdmCursor(ByteView input, std::size_t begin, Errc overrun)
       : input_(input), at_(begin), overrun_(overrun) {}
 

@@ -19,7 +19,7 @@ std::size_t two_bytes(ByteView bytes) {
   return static_cast<std::size_t>(bytes[0] | bytes[1] << 8);
 }
 
-/// The block at the front of `rest`; nullopt where it breaks a rule.
+/// The block at the front of `rest`; nullopt if it breaks a rule.
 std::optional<SpdmMeasurement> front_block(ByteView rest) {
   if (rest.size() < record_head_size + record_value_head) return std::nullopt;
   const std::size_t size = two_bytes(rest.subspan(2, 2));

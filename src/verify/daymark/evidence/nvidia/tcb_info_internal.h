@@ -1,4 +1,4 @@
-// What DiceTcbInfo in a leaf certificate says beside the firmware identity.
+// Reads the rest of a leaf certificate's DiceTcbInfo, besides the firmware identity.
 #pragma once
 
 #include "daymark/evidence/nvidia/chain.h"
@@ -6,8 +6,8 @@
 
 namespace daymark::evidence {
 
-/// Absent where the leaf has no such extension, or one of another form than NVIDIA's: reference
-/// values for it find nothing then.
+/// Returns nothing if the extension is missing or not in NVIDIA's format. No reference value for it
+/// can then match.
 [[nodiscard]] std::optional<TcbInfo> certified_tcb(const Certificate& leaf);
 
 }  // namespace daymark::evidence

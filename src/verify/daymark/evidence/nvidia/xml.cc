@@ -68,7 +68,7 @@ class QuietXml {
   void* context_;
 };
 
-/// libxml2 wants to be initialised before threads use it.
+/// libxml2 must be initialised before threads use it.
 void initialise() {
   static const bool once = [] {
     xmlInitParser();
@@ -175,7 +175,7 @@ Result<Document> Document::parse(ByteView text) {
     const int line = context->lastError.line;
     return fail(errc::rim_xml, field::rim_line, line < 0 ? 0 : static_cast<std::uint32_t>(line));
   }
-  // The search above sees UTF-8 alone; this sees what the parser saw.
+  // The search above works only for UTF-8, so this checks the parser's result too.
   if (out.document_->intSubset != nullptr) return fail(errc::rim_doctype, field::rim_line);
   return out;
 }

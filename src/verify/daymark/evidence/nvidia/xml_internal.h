@@ -1,5 +1,5 @@
-// XML documents of others, read with libxml2 but without what makes XML dangerous: no document
-// type, so no entities but the five of XML itself, no network, UTF-8 only, bounded size.
+// Parses untrusted XML with libxml2. It accepts only UTF-8 of limited size, never uses the network,
+// and refuses document types, so only XML's five predefined entities exist.
 #pragma once
 
 #include <cstdint>
@@ -36,14 +36,14 @@ class Element {
   [[nodiscard]] std::optional<std::string> attribute(std::string_view space,
                                                      std::string_view name) const;
 
-  /// The elements directly inside. Comments and processing instructions are passed over; nullopt
-  /// where there is text that isn't white space.
+  /// The elements directly inside. Comments and processing instructions are skipped; nullopt if
+  /// there is text that isn't white space.
   [[nodiscard]] std::optional<std::vector<Element>> children() const;
 
-  /// The text inside; nullopt where there is anything else.
+  /// The text inside; nullopt if there is anything else.
   [[nodiscard]] std::optional<std::string> text() const;
 
-  /// How many elements of this name the element holds, itself and any depth included.
+  /// Counts the elements with this name at any depth, including this one.
   [[nodiscard]] std::size_t count(std::string_view space, std::string_view name) const;
 
   [[nodiscard]] xmlNode* node() const { return node_; }

@@ -1,4 +1,4 @@
-// Certificates as OpenSSL's stores take them.
+// Builds OpenSSL certificate stores.
 #pragma once
 
 #include <span>
@@ -9,23 +9,23 @@
 
 namespace daymark::evidence {
 
-/// One certificate with nothing behind it; null otherwise.
+/// Returns null unless `der` is exactly one certificate.
 [[nodiscard]] X509Owner certificate_of_der(ByteView der);
 
-/// Hands the certificate to the list.
+/// Transfers ownership of the certificate to the list.
 void keep_certificate(const CertificatesOwner& list, X509Owner certificate);
 
-/// Trusted roots and what only leads to them.
+/// Trusted roots and untrusted intermediates.
 struct CertificateStore {
   StoreOwner roots{X509_STORE_new()};
   CertificatesOwner others{sk_X509_new_null()};
   std::size_t trusted = 0;
 
-  /// One that signed itself is trusted.
+  /// A self-signed certificate becomes a trusted root.
   void add(X509Owner certificate);
 };
 
-/// Errors of form make an empty store: `trusted` is 0.
+/// If any certificate is malformed, the store is empty and `trusted` is 0.
 [[nodiscard]] CertificateStore store_of_ders(std::span<const std::vector<Byte>> ders);
 
 }  // namespace daymark::evidence

@@ -1,4 +1,4 @@
-// ECDSA signatures in the form that OpenSSL takes.
+// Converts ECDSA signatures to DER, and verifies signatures with OpenSSL.
 #pragma once
 
 #include <vector>
@@ -8,7 +8,8 @@
 
 namespace daymark::evidence {
 
-/// DER of SEQUENCE { r, s } from r then s, `coordinate_size` bytes each; empty for another length.
+/// Encodes SEQUENCE { r, s } from r followed by s, of `coordinate_size` bytes each. The result is
+/// empty for any other length.
 [[nodiscard]] std::vector<Byte> der_signature(ByteView signature, std::size_t coordinate_size = 48);
 
 /// Encodes SEQUENCE { r, s } for numbers of any length. The result is empty if allocation fails.

@@ -103,7 +103,7 @@ Result<std::string> sign_and_print(X509& certificate, const crypto::SecretKey& k
   return std::string(text, static_cast<std::size_t>(size));
 }
 
-/// One certificate and nothing behind it.
+/// One certificate and nothing after it.
 X509Owner read_one(std::string_view pem) {
   const auto found = parse_pem_certificates(pem);
   if (!found || found->size() != 1) return nullptr;
@@ -137,7 +137,7 @@ Result<Digest> first_stage_of(X509& certificate) {
   return array_of<32>(content.subspan(tcb_info_head.size()));
 }
 
-/// One step from the root, strictly, at `time`.
+/// Strictly verifies that the root issued the certificate directly, as of `time`.
 bool is_issued(X509& certificate, X509& root, UnixMillis time) {
   const StoreOwner store(X509_STORE_new());
   const StoreContextOwner context(X509_STORE_CTX_new());

@@ -17,7 +17,7 @@
 
 namespace daymark::evidence {
 
-/// Who answers, below every image.
+/// The identity of a chip's first boot stage, which is independent of later firmware.
 struct DeviceIdentity {
   crypto::PublicKey key;
   Digest first_stage{};
@@ -41,8 +41,8 @@ struct Maker {
                                                    const DeviceIdentity& device, UnixMillis now,
                                                    Random& random);
 
-/// The identity that `certificate` names, if `root` issued it, both hold at `time`, and neither
-/// says more than the two forms above. Errors: errc::gov_maker_certificate.
+/// Returns the identity in `certificate` if `root` issued it, both are valid at `time`, and both
+/// have exactly the formats above. Errors: errc::gov_maker_certificate.
 [[nodiscard]] Result<DeviceIdentity> check_identity_certificate(std::string_view certificate,
                                                                 std::string_view root,
                                                                 UnixMillis time);

@@ -58,7 +58,7 @@ std::optional<UnixMillis> generalized_time(ByteView text) {
                                     chrono::month{static_cast<unsigned>(*month)},
                                     chrono::day{static_cast<unsigned>(*day)}};
   if (!date.ok() || *hour > 23 || *minute > 59 || *second > 59) return std::nullopt;
-  // In seconds from the first: a machine's long may be too short for the minutes until 9999.
+  // Converts to seconds first, because minutes until the year 9999 may overflow a long.
   const chrono::sys_seconds midnight = chrono::sys_days(date);
   const auto at = midnight + chrono::seconds(*hour * 3600 + *minute * 60 + *second);
   return UnixMillis{chrono::duration_cast<chrono::milliseconds>(at.time_since_epoch()).count()};
@@ -242,7 +242,7 @@ Result<void> take_nonce(der::Reader& reader, OcspAnswer& out) {
     if (!equal(extension.identifier, nonce_extension)) continue;
     der::Reader inside = reader.inside(extension.value);
     DAYMARK_TRY(const auto nonce, take_whole(inside, der::octet_string));
-    // An empty number proves nothing and would compare equal to one that was never sent.
+    // An empty nonce proves nothing, and would match a request without a nonce.
     if (nonce.content.empty() || nonce.content.size() > nonce_size_max) return inside.fail_here();
     out.nonce = nonce.content;
   }
@@ -280,7 +280,7 @@ Result<void> read_basic(der::Reader reader, OcspAnswer& out) {
   if (!equal(algorithm, ecdsa_with_sha384)) return fail(errc::ocsp_algorithm, field::ocsp_answer);
   const der::Reader before = inside;
   DAYMARK_TRY(const auto bits, inside.next(der::bit_string));
-  // Whole bytes: the first says how many bits of the last are unused.
+  // The first byte counts the unused bits, and must be 0.
   if (bits.content.size() < 2 || bits.content.front() != 0) return before.fail_here();
   out.signature = bits.content.subspan(1);
   if (inside.sees(der::context(0))) DAYMARK_CHECK(take_certificates(inside, out));

@@ -1,6 +1,6 @@
 // Revocation answers (OCSP, RFC 6960) as somebody stapled them to evidence.
 //
-// Parsing only: nothing in a parsed answer is to be believed before it is judged (revocation.h).
+// Parsing only: nothing in a parsed answer may be trusted until it is judged (revocation.h).
 // Views point into the input, which must outlive the answer.
 #pragma once
 
@@ -14,9 +14,9 @@
 
 namespace daymark::evidence {
 
-/// Largest answer that is looked at.
+/// Largest answer that is accepted.
 inline constexpr std::size_t ocsp_size_max = 16384;
-/// Most statuses in one answer.
+/// The maximum number of statuses in one answer.
 inline constexpr std::size_t ocsp_statuses_max = 64;
 /// Most certificates that come with one answer.
 inline constexpr std::size_t ocsp_certificates_max = 4;
@@ -58,15 +58,15 @@ struct OcspAnswer {
   UnixMillis produced_at;
   /// At least one status, each certificate once, in the answer's order.
   std::vector<OcspSingle> statuses;
-  /// The number that the asker sent, if the answer carries one.
+  /// The nonce of the request, if the response has one.
   std::optional<ByteView> nonce;
   /// ECDSA with SHA-384, DER.
   ByteView signature;
-  /// DER of what came with the answer.
+  /// The certificates in the response, in DER.
   std::vector<ByteView> certificates;
 };
 
-/// One successful basic response with nothing behind it. Errors: errc::ocsp_too_large,
+/// One successful basic response with nothing after it. Errors: errc::ocsp_too_large,
 /// errc::ocsp_form, errc::ocsp_no_answer (offset: the responder's status), errc::ocsp_algorithm,
 /// errc::ocsp_critical, errc::ocsp_duplicate; the offset is that of the byte otherwise.
 [[nodiscard]] Result<OcspAnswer> parse_ocsp(ByteView der);

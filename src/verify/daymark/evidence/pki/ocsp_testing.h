@@ -1,4 +1,4 @@
-// Revocation answers of our own making, by OpenSSL's encoder: what no vector shows.
+// Builds OCSP responses with OpenSSL, for cases that no test vector covers.
 #pragma once
 
 #include <ctime>
@@ -12,7 +12,7 @@
 
 namespace daymark::evidence {
 
-/// An answer in parts, to be bent and signed.
+/// The parts of a response, which a test can change before it is signed.
 struct AnswerPlan {
   int status = V_OCSP_CERTSTATUS_GOOD;
   int reason = OCSP_REVOKED_STATUS_NOSTATUS;

@@ -25,7 +25,7 @@ KeyOwner key_out_of(const char* kind, OSSL_PARAM* parameters) {
   return KeyOwner(made ? key : nullptr);
 }
 
-/// Puts a number at the right end of its place.
+/// Right-aligns a number in `place`.
 void put_padded(ByteView number, MutableBytes place) {
   copy_bytes(number, place.last(number.size()));
 }

@@ -1,4 +1,4 @@
-// Public keys for OpenSSL out of their numbers.
+// Builds OpenSSL public keys from a modulus or from coordinates.
 #pragma once
 
 #include "daymark/base/bytes.h"
@@ -6,11 +6,11 @@
 
 namespace daymark::evidence {
 
-/// An RSA key with exponent 65537; null where the library refuses.
+/// An RSA key with exponent 65537; null if the library refuses.
 [[nodiscard]] KeyOwner rsa_public_key(ByteView modulus);
 
-/// A key on "P-256" or "P-384", both numbers at most as long as the field; null where the point is
-/// not on the curve.
+/// A key on "P-256" or "P-384", both numbers at most as long as the field; null if the point is not
+/// on the curve.
 [[nodiscard]] KeyOwner ec_public_key(std::string_view curve, ByteView x, ByteView y);
 
 }  // namespace daymark::evidence

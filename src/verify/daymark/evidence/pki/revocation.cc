@@ -14,7 +14,7 @@ namespace {
 constexpr Byte der_sequence = 0x30;
 /// How far the clocks of responder and verifier may differ.
 constexpr Millis clock_difference{60'000};
-/// How long an answer holds that states no end, as NVIDIA's own verifier has it.
+/// How long a response without nextUpdate is valid, as in NVIDIA's verifier.
 constexpr Millis unstated_window{3'600'000};
 
 std::unexpected<Error> answer_refused(Errc code) {
@@ -42,8 +42,8 @@ bool is_responder(const OcspAnswer& answer, const Certificate& candidate) {
   return answer.responder_key && equal(*answer.responder_key, candidate.key_name());
 }
 
-/// The certificate that came with the answer and that the responder's name is of; it must be one
-/// that the subject's own issuer gave to a responder (RFC 6960 §4.2.2.2).
+/// Finds the responder's certificate in the response. The subject's own issuer must have issued it
+/// for OCSP signing (RFC 6960 §4.2.2.2).
 Result<Certificate> delegated(const OcspAnswer& answer, const Certificate& issuer) {
   for (const ByteView der : answer.certificates) {
     auto candidate = Certificate::parse({der.begin(), der.end()}, CertificateUse::responder);
@@ -103,7 +103,7 @@ Result<Errc> judge_status(const OcspSingle& one, const RevocationSubject& subjec
   return errc::ocsp_hold_accepted;
 }
 
-/// Which of two reasons says more: revoked, then good, then why an answer does not count.
+/// Ranks reasons: revoked first, then good, then the reasons why a response is invalid.
 int weight(Errc code) {
   if (code == errc::ocsp_revoked) return 4;
   if (code == errc::ocsp_held) return 3;
@@ -140,7 +140,7 @@ Result<Errc> judge_answer(const OcspAnswer& answer, const RevocationSubject& sub
   DAYMARK_TRY(const OcspSingle* const one, status_of(answer, subject));
   DAYMARK_CHECK(check_signer(answer, *subject.issuer, terms.as_of));
   DAYMARK_CHECK(check_answer_nonce(answer, terms));
-  // A revocation is for good, so an old answer proves it as well as a new one; a hold is not.
+  // A revocation is permanent, so even an old response proves it. A hold is temporary.
   if (one->status == OcspStatus::revoked && !is_hold(*one)) {
     return answer_refused(errc::ocsp_revoked);
   }

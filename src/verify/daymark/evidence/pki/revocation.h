@@ -24,13 +24,13 @@ struct RevocationSubject;
 struct RevocationTerms {
   /// The time at which answers and responders are judged.
   UnixMillis as_of;
-  /// The number sent to the responder; without it, answers with and without one are taken.
+  /// The nonce sent to the responder. Without it, responses are accepted with or without a nonce.
   std::optional<std::vector<Byte>> nonce;
   /// SHA-256 of the DER of each certificate that may be on hold.
   std::span<const Digest> hold_accepted;
 };
 
-/// What became of one certificate.
+/// The revocation status of one certificate.
 struct RevocationFinding {
   /// "device", "driver", "vbios" or "switch": whose chain it is in.
   std::string_view chain;
@@ -40,7 +40,7 @@ struct RevocationFinding {
   Digest fingerprint{};     ///< SHA-256 of its DER
   /// errc::ocsp_good, errc::ocsp_hold_accepted, or why it is neither.
   Error reason;
-  /// The time of the answer that decided; absent where none is about the certificate.
+  /// The time of the answer that decided; absent if none is about the certificate.
   std::optional<UnixMillis> this_update;
   std::optional<UnixMillis> next_update;
   std::optional<UnixMillis> revoked_at;
@@ -71,8 +71,8 @@ class StapledAnswers {
 
   [[nodiscard]] std::size_t size() const { return answers_.size(); }
 
-  /// What all answers together say: a revocation before anything else, then an answer that stands,
-  /// then the reason why one does not, then errc::ocsp_nothing_found.
+  /// Combines all responses. A revocation takes precedence, then a valid response, then the reason
+  /// why a response is invalid, and last errc::ocsp_nothing_found.
   [[nodiscard]] RevocationFinding find(const RevocationSubject& subject,
                                        const RevocationTerms& terms) const;
 

@@ -1,4 +1,4 @@
-// What revocation asks of a certificate.
+// The fields of a certificate that a revocation check needs.
 #pragma once
 
 #include <string>

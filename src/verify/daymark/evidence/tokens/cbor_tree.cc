@@ -14,7 +14,7 @@ using cbor::Profile;
 using cbor::Type;
 using cbor::internal::ItemHead;
 
-/// A quarter of what fits 32-bit offsets: far above every limit of a caller.
+/// A quarter of the range of 32-bit offsets, and far above every caller's limit.
 constexpr std::size_t tree_input_max = 1UL << 30;
 constexpr Byte null_encoding = 0xF6;
 constexpr std::uint64_t simple_true = 21;

@@ -1,7 +1,7 @@
-// One item of foreign CBOR as a tree: what tokens, CoRIM and COSE of others are read from.
+// One item of third-party CBOR as a tree: what tokens, CoRIM and COSE of others are read from.
 //
-// The whole item is checked first (cbor::check_item, foreign profile): well-formed, at most 16
-// deep, no key twice, nothing behind it. Nothing is ever encoded again: views point into the input,
+// The whole item is checked first (cbor::check_item, third-party profile): well-formed, at most 16
+// deep, no key twice, nothing after it. Nothing is ever encoded again: views point into the input,
 // so that signatures cover the bytes as they came.
 #pragma once
 
@@ -81,14 +81,14 @@ class CborItem {
 
   /// The number of a tag; 0 for what is no tag.
   [[nodiscard]] std::uint64_t tag() const;
-  /// What stands in a tag; the item itself for what is no tag.
+  /// Returns the tagged item, or the item itself if it is not a tag.
   [[nodiscard]] CborItem content() const;
 
   /// Items of an array. Errors: errc::cbor_type.
   [[nodiscard]] Result<std::vector<CborItem>> items(FieldId field = no_field) const;
   /// Pairs of a map, in the order in which they came. Errors: errc::cbor_type.
   [[nodiscard]] Result<std::vector<CborPair>> pairs(FieldId field = no_field) const;
-  /// The value with this integer key; nothing where it is absent or this is no map.
+  /// The value with this integer key; nothing if it is absent or this is no map.
   [[nodiscard]] std::optional<CborItem> find(std::int64_t key) const;
 
   [[nodiscard]] std::unexpected<Error> fail_here(Errc code, FieldId field = no_field) const {

@@ -31,15 +31,15 @@ Result<std::vector<CborItem>> corim_list(const CborItem& item) {
   return out;
 }
 
-/// What stands behind a key; an absent one is the map's error.
+/// Returns a required value. If it is missing, the error has the map's offset.
 Result<CborItem> part_of(const CborItem& map, std::int64_t key) {
   const auto found = map.find(key);
   if (!found) return corim_refused(map);
   return *found;
 }
 
-/// Triples of draft-ietf-rats-corim §5.1.4 that are not read: they say when other values hold, and
-/// a reader that passed over them silently would take too much for known.
+/// Names the unsupported triples of draft-ietf-rats-corim §5.1.4. They make other values
+/// conditional, so skipping them silently would accept too much.
 std::string name_of_triples(const CborItem& key) {
   switch (key.integer().value_or(-1)) {
     case 4: return "domain dependencies";
@@ -51,7 +51,7 @@ std::string name_of_triples(const CborItem& key) {
   }
 }
 
-/// Entries of a map that nobody here reads.
+/// Lists the unsupported entries of a map.
 Result<std::vector<CorimUnknown>> unread(const CborItem& map, std::string_view name,
                                          std::initializer_list<std::int64_t> known) {
   const auto pairs = map.pairs();

@@ -14,17 +14,17 @@
 
 namespace daymark::evidence {
 
-/// Most CoMIDs of a CoRIM, and triples or measurements of a CoMID.
+/// The maximum number of CoMIDs in a CoRIM, and triples or measurements of a CoMID.
 inline constexpr std::size_t corim_parts_max = 4096;
 
 struct CorimDigest {
-  /// 1 SHA-256, 7 SHA-384, 8 SHA-512 (IANA "Named Information"); 0 where it is named by a text.
+  /// 1 SHA-256, 7 SHA-384, 8 SHA-512 (IANA "Named Information"); 0 if it is named by a text.
   std::int64_t algorithm = 0;
   ByteView value;
 };
 
 struct CorimMeasurement {
-  /// The key in diagnostic notation; empty where there is none.
+  /// The key in diagnostic notation; empty if there is none.
   std::string key;
   // Where the key is a PSA software component's (tag 601).
   std::optional<std::string_view> component;
@@ -36,9 +36,9 @@ struct CorimMeasurement {
   std::uint32_t offset = 0;
 };
 
-/// What something is said about: a class, an instance, a group.
+/// The subject of a triple: a class, an instance or a group.
 struct CorimEnvironment {
-  /// UUID, OID, PSA implementation id or other bytes; empty where absent.
+  /// UUID, OID, PSA implementation id or other bytes; empty if absent.
   ByteView class_id;
   std::string_view vendor;
   std::string_view model;
@@ -97,18 +97,18 @@ enum class CorimForm : std::uint8_t { tagged, legacy };
 /// Whether the content begins as a CoRIM does: tag 501.
 [[nodiscard]] bool is_corim(ByteView content);
 
-/// When something holds; a bound that is absent does not bind.
+/// A validity period. A missing bound means no limit.
 struct CorimValidity {
   std::optional<UnixMillis> not_before;
   std::optional<UnixMillis> not_after;
 };
 
-/// A CoRIM whose signature held. Only verify_corim makes one; copies share it.
+/// A CoRIM with a valid signature. Only verify_corim constructs one; copies share it.
 class VerifiedCorim {
  public:
   [[nodiscard]] const Corim& corim() const { return parts_->corim; }
 
-  /// When the signature counts, as its signer states in the protected header.
+  /// The validity of the signature, from the protected header.
   [[nodiscard]] const CorimValidity& signer_validity() const { return parts_->signer; }
 
   /// Its own validity and that of its signature. Errors: errc::corim_time.

@@ -7,8 +7,8 @@
 
 namespace daymark::evidence {
 
-/// validity-map: {? 0 not-before, 1 not-after}; nothing binds where it is absent.
-/// Errors: errc::corim_form.
+/// Reads validity-map: {? 0 not-before, 1 not-after}. Without the map, there is no limit. Errors:
+/// errc::corim_form.
 [[nodiscard]] Result<CorimValidity> read_corim_validity(const std::optional<CborItem>& map);
 
 /// Whether the protected header says that the content is a CoRIM, whatever the content looks like.

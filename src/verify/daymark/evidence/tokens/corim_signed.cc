@@ -1,4 +1,4 @@
-// Signed CoRIMs: who signed, and when the signature counts.
+// Verifies the signature of a CoRIM, and reads its signer and validity.
 #include <algorithm>
 
 #include "daymark/evidence/errors.h"

@@ -76,7 +76,7 @@ Result<std::vector<Byte>> coordinate(const nlohmann::json& jwk, const char* name
   if (!text) return key_refused();
   auto bytes = from_base64url(*text);
   if (!bytes) return key_refused();
-  // Numbers begin with their highest byte; Ed25519's points are no numbers.
+  // Coordinates are big-endian and can be padded. An Ed25519 key is not a number.
   const bool short_number = words.kind != KeyKind::ed25519 && bytes->size() < words.width;
   if (short_number) bytes->insert(bytes->begin(), words.width - bytes->size(), 0);
   return bytes;
@@ -165,7 +165,7 @@ Result<VerifyingKey> VerifyingKey::from_text(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r\n");
   const bool json = first != std::string_view::npos && text[first] == '{';
   if (json) return from_jwk(text);
-  // The bytes themselves: a sequence of DER, which is '0'.
+  // Raw DER starts with the SEQUENCE tag, which is '0' in ASCII.
   return text.starts_with('0') ? from_spki(bytes_of(text)) : from_pem(text);
 }
 

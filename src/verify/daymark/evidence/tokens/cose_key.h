@@ -1,5 +1,4 @@
-// Public keys of others, each bound to the one algorithm that it is used with, so that no message
-// can choose another.
+// Third-party public keys. Each is bound to one algorithm, so that no message can choose another.
 #pragma once
 
 #include <cstdint>
@@ -28,13 +27,13 @@ enum class SignatureAlgorithm : std::int16_t { es256 = -7, eddsa = -8, es384 = -
 [[nodiscard]] bool is_named(SignatureAlgorithm algorithm, std::string_view name);
 
 /// A public key for P-256 with SHA-256, P-384 with SHA-384, P-521 with SHA-512 or Ed25519 (by the
-/// rule of crypto/ports.h). Copies share it. Safe from several threads.
+/// rule of crypto/ports.h). Copies share it. Thread-safe.
 class VerifyingKey {
  public:
   /// DER of SubjectPublicKeyInfo: named curve, uncompressed point on the curve.
   /// Errors: errc::verifying_key, from all of these.
   [[nodiscard]] static Result<VerifyingKey> from_spki(ByteView der);
-  /// A text with one block "PUBLIC KEY" (RFC 7468); text before the block is passed over.
+  /// A text with one block "PUBLIC KEY" (RFC 7468); text before the block is skipped.
   [[nodiscard]] static Result<VerifyingKey> from_pem(std::string_view text);
   /// RFC 7517: kty EC or OKP. `alg` must fit the key where it is there; other members, among them
   /// private ones, are not read. A coordinate on an elliptic curve may lack zeros at its beginning,

@@ -87,7 +87,7 @@ Result<void> check_critical(const CborItem& header) {
   return ok();
 }
 
-/// A label of one header must not stand in the other (RFC 9052 §3).
+/// A label must not occur in both headers (RFC 9052 §3).
 Result<void> check_apart(const CborItem& guarded, const CborItem& open) {
   DAYMARK_TRY(const auto theirs, open.pairs(field::token_header));
   DAYMARK_TRY(const auto ours, guarded.pairs(field::token_header));
@@ -102,7 +102,7 @@ Result<void> check_apart(const CborItem& guarded, const CborItem& open) {
   return ok();
 }
 
-/// An error inside a byte string, told by its place in the whole.
+/// Makes the offset of an error inside a byte string relative to the whole message.
 Error shifted(Error error, const CborItem& string) {
   error.offset += string.offset() + static_cast<std::uint32_t>(string.raw().size()) -
                   static_cast<std::uint32_t>(string.bytes(0, token_size_max)->size());

@@ -1,5 +1,5 @@
-// COSE_Sign1 and COSE_Sign of others (RFC 9052), with foreign headers and ES256, ES384, ES512 or
-// EdDSA. Daymark's own messages are read by cbor/cose.h.
+// Third-party COSE_Sign1 and COSE_Sign messages (RFC 9052), with any headers and ES256, ES384,
+// ES512 or EdDSA. Daymark's own messages are read by cbor/cose.h.
 #pragma once
 
 #include <optional>
@@ -11,9 +11,9 @@
 
 namespace daymark::evidence {
 
-/// Largest token, CoRIM or other COSE message that is looked at.
+/// Largest token, CoRIM or other COSE message that is accepted.
 inline constexpr std::size_t token_size_max = 256UL << 10;
-/// Most signatures of one COSE_Sign.
+/// The maximum number of signatures in one COSE_Sign.
 inline constexpr std::size_t cose_signatures_max = 16;
 
 struct CoseSignature {
@@ -29,11 +29,11 @@ struct CoseSignature {
 struct CoseMessage {
   /// Tag 18; else tag 98.
   bool one_signer = true;
-  /// False where tag 18 was missing.
+  /// False if tag 18 was missing.
   bool tagged = true;
-  /// As it came; empty where it holds an empty map, which is signed as an empty string (§4.4).
+  /// As it came; empty if it holds an empty map, which is signed as an empty string (§4.4).
   ByteView protected_header;
-  /// Absent where the message is detached.
+  /// Absent if the message is detached.
   std::optional<ByteView> payload;
   std::vector<CoseSignature> signatures;
 };
@@ -52,7 +52,7 @@ enum class Untagged : std::uint8_t { refused, allowed };
 [[nodiscard]] std::vector<Byte> cose_signed_bytes(const CoseMessage& message, std::size_t signature,
                                                   ByteView external_aad);
 
-/// Content whose signature held. Only verify_cose makes one.
+/// Content with a valid signature. Only verify_cose constructs one.
 class VerifiedContent {
  public:
   /// A view into the message.

@@ -92,7 +92,7 @@ std::string to_ear(std::span<const EvidenceVerdict> verdicts, UnixMillis issued_
   EarJson submodules = EarJson::object();
   for (const EvidenceVerdict& verdict : verdicts) {
     submodules[verdict.file.empty() ? "device" : verdict.file] = submodule_of(verdict, names);
-    // A governor's own, flat beside it: the name of the file, '#', the name of the submodule.
+    // A governor's submodules are listed at the same level, named FILE#SUBMODULE.
     for (const EvidenceVerdict& one : verdict.submodules)
       submodules[one.file] = submodule_of(one, names);
   }

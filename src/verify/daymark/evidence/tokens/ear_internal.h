@@ -7,7 +7,7 @@
 
 namespace daymark::evidence {
 
-/// Most submodules of one result.
+/// The maximum number of submodules in one result.
 inline constexpr std::size_t ear_submodules_max = 256;
 
 /// The claims of a vector, in the order of their CBOR labels, 0 to 7 (AR4SI §2.3).
@@ -15,7 +15,7 @@ inline constexpr std::array<std::string_view, 8> trust_claim_names{
     "instance-identity", "configuration",  "executables",    "file-system",
     "hardware",          "runtime-opaque", "storage-opaque", "sourced-data"};
 
-/// The tier with this number; nothing where there is none.
+/// The tier with this number; nothing if there is none.
 [[nodiscard]] std::optional<TrustTier> tier_of_number(std::int64_t number);
 
 /// Whether a claim of a vector can have this value.

@@ -107,7 +107,7 @@ Result<void> json_policy(const json& value, const EarNames& names, EarSubmodule&
   return ok();
 }
 
-/// Draft 04 lets tokens and whole results stand where a status is expected.
+/// Draft 04 allows a token or a nested result in place of a status.
 bool is_nested_result(const json& value, const EarNames& names) {
   return value.is_array() ||
          (value.is_object() && value.contains("submods") && !value.contains(names.status));
@@ -129,7 +129,7 @@ Result<EarSubmodule> json_submodule(const std::string& name, const json& value,
   return out;
 }
 
-/// The one spelling that the result has; a claim in the other would go unread.
+/// A result must use exactly one spelling, because claims in the other would be ignored.
 Result<const EarNames*> spelling_of(const json& document) {
   const EarNames* out = nullptr;
   for (const EarNames& names : spellings) {
@@ -179,7 +179,7 @@ Result<Ear> read_ear_json(std::string_view claims) {
   if (!submodules.is_object() || submodules.empty() || submodules.size() > ear_submodules_max) {
     return ear_json_refused();
   }
-  // Draft 04 has a status over all as well.
+  // Draft 04 also has an overall status.
   if (document->contains(names->status)) {
     out.submodules.emplace_back().name = "(all)";
     DAYMARK_TRY(out.submodules.back().status, json_status((*document)[names->status]));

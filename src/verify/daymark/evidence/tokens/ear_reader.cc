@@ -72,7 +72,7 @@ Result<EarSubmodule> cbor_submodule(const CborPair& pair) {
   if (!name) return ear_refused(pair.key);
   out.name = *name;
   const auto status = pair.value.find(ear_status_label);
-  // Draft 04 lets tokens and whole results stand where a status is expected.
+  // Draft 04 allows a token or a nested result in place of a status.
   out.nested =
       !status && (!pair.value.is(cbor::Type::map) || pair.value.find(ear_submodules_label));
   if (out.nested) return out;
@@ -150,7 +150,7 @@ Result<void> check_ear_status(const EarSubmodule& submodule) {
   TrustTier worst = TrustTier::none;
   for (const TrustClaim& claim : submodule.vector)
     worst = std::max(worst, tier_of(claim.value));
-  // No status at all is no praise.
+  // The status "none" claims nothing, so it is never too good.
   const bool better = worst > std::max(submodule.status, TrustTier::affirming);
   return better ? fail(errc::ear_status, field::submodule) : ok();
 }
@@ -172,7 +172,7 @@ Result<Ear> read_ear_cbor(const CborTree& claims) {
   const auto list = root.find(ear_submodules_label);
   const auto pairs = list ? list->pairs() : Result<std::vector<CborPair>>(fail(Error{}));
   if (!pairs || pairs->empty() || pairs->size() > ear_submodules_max) return ear_refused(root);
-  // Draft 04 has a status over all as well.
+  // Draft 04 also has an overall status.
   if (const auto status = root.find(ear_status_label)) {
     const auto tier = tier_of_number(status->integer().value_or(-1));
     if (!tier) return ear_refused(*status);
@@ -191,7 +191,7 @@ TrustTier worst_status(const Ear& ear) {
     worst = std::max(worst, one.status);
     silent = silent || one.status == TrustTier::none;
   }
-  // A part that nothing is said about is not affirmed.
+  // A submodule without a status is not affirmed.
   return silent && worst == TrustTier::affirming ? TrustTier::none : worst;
 }
 

@@ -1,5 +1,5 @@
-// Attestation results of others (EAR, draft-ietf-rats-ear) with AR4SI vectors: claims as JSON or
-// CBOR, apart from signatures.
+// Parses the JSON or CBOR claims of third-party attestation results (EAR, draft-ietf-rats-ear) with
+// AR4SI vectors. It verifies no signatures.
 #pragma once
 
 #include <optional>

@@ -27,7 +27,7 @@ enum class ClaimForm : std::uint8_t {
   array
 };
 
-/// `least` and `most` count bytes of strings and bound numbers.
+/// `least` and `most` limit the size of a string or the value of a number.
 struct ClaimRule {
   std::int64_t label;
   std::string_view name;
@@ -137,7 +137,7 @@ Result<void> read_submodules(const CborItem& value, EatClaims& out) {
   return ok();
 }
 
-/// A text, or an object identifier as bytes (RFC 9711 §4.3.2), which is shown by nobody.
+/// A profile is a text, or an object identifier (RFC 9711 §4.3.2), which is not displayed.
 Result<void> read_profile(const CborItem& value, EatClaims& out) {
   if (value.content().is(Type::bytes)) return ok();
   const auto text = value.text(token_size_max);

@@ -11,8 +11,8 @@
 
 namespace daymark::evidence {
 
-/// A submodule (RFC 9711 §4.2.18): its own claims, a token inside the token, or the digest of one
-/// that comes apart.
+/// A submodule (RFC 9711 §4.2.18): a set of claims, a nested token, or the digest of a detached
+/// one.
 struct EatSubmodule {
   std::string name;
   /// "claims", "token" or "detached".
@@ -20,7 +20,7 @@ struct EatSubmodule {
   std::uint32_t offset = 0;
 };
 
-/// What verifiers ask of a token; the rest is in `every_claim`.
+/// The claims that verifiers use. The rest are in `every_claim`.
 struct EatClaims {
   std::optional<std::string_view> profile;
   /// At most 16 nonces.
@@ -32,13 +32,12 @@ struct EatClaims {
   std::vector<EatSubmodule> submodules;
 };
 
-/// Checks every claim that is known for its form; claims that are not known are kept for
-/// explanations and said nothing about. Views point into the tree's input.
-/// Errors: errc::token_claim with field claim and the offset of the value; errc::cbor_type for what
-/// is no map.
+/// Checks the format of each known claim. Unknown claims are kept for explanations. Views point
+/// into the tree's input. Errors: errc::token_claim with the field `claim` and the value's offset;
+/// errc::cbor_type unless the input is a map.
 [[nodiscard]] Result<EatClaims> read_eat(const CborTree& claims);
 
-/// The name of a claim by its label: "nonce", "UEID", "security life cycle"; empty where unknown.
+/// The name of a claim by its label: "nonce", "UEID", "security life cycle"; empty if unknown.
 [[nodiscard]] std::string_view eat_claim_name(std::int64_t label);
 
 }  // namespace daymark::evidence

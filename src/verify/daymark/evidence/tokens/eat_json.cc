@@ -19,7 +19,7 @@ constexpr std::size_t json_nonces_max = 16;
 constexpr const char* nras_overall = "x-nvidia-overall-att-result";
 constexpr std::string_view nras_prefix = "x-nvidia-";
 
-/// RFC 7519 §4.1, RFC 9711 §4: one of these makes a token.
+/// A token must have at least one of these claims (RFC 7519 §4.1, RFC 9711 §4).
 constexpr std::array known_names{"iss",     "sub",      "aud",       "exp",        "nbf",
                                  "iat",     "jti",      "cnf",       "ueid",       "sueids",
                                  "oemid",   "hwmodel",  "hwversion", "uptime",     "oemboot",

@@ -15,10 +15,10 @@
 
 namespace daymark::evidence {
 
-/// What the claims are, by those that are there.
+/// The kind of token, detected from its claims.
 enum class JsonTokenKind : std::uint8_t { eat, ear, nras };
 
-/// What stands in a submodule's place.
+/// The value of a submodule.
 struct JsonSubmodule {
   enum class Form : std::uint8_t { claims, jwt, cbor, digest, unknown };
 
@@ -30,7 +30,7 @@ struct JsonSubmodule {
 
 struct JsonEat {
   JsonTokenKind kind = JsonTokenKind::eat;
-  /// Whether one claim at least is a token's.
+  /// True if there is at least one known token claim.
   bool known = false;
   std::string profile;
   std::string issuer;
@@ -38,7 +38,7 @@ struct JsonEat {
   std::optional<UnixMillis> expires;
   std::optional<UnixMillis> not_before;
   std::optional<UnixMillis> issued_at;
-  /// Whether NRAS found the devices to be right; absent where it doesn't say.
+  /// Whether NRAS found the devices to be right; absent if it doesn't say.
   std::optional<bool> result;
   std::vector<JsonSubmodule> submodules;
 };

@@ -19,7 +19,7 @@ constexpr std::int64_t old_nonce_label = -75008;
 constexpr std::size_t boot_seed_old = 32;
 constexpr std::size_t boot_seed_least = 8;
 
-/// Where each claim stands; 0 where the profile has none.
+/// The label of each claim, or 0 if the profile lacks it.
 struct PsaLabels {
   std::int64_t nonce;
   std::int64_t instance;

@@ -56,7 +56,7 @@ struct PsaToken {
 /// As the profile that the token names.
 [[nodiscard]] Result<PsaToken> read_psa(const CborTree& claims);
 
-/// "secured", "decommissioned"; empty where the number is none that is defined (RFC 9783 §4.3.1).
+/// "secured", "decommissioned"; empty if the number is none that is defined (RFC 9783 §4.3.1).
 [[nodiscard]] std::string_view lifecycle_name(std::uint64_t state);
 
 /// Whether the device is locked as it is delivered.

@@ -31,7 +31,7 @@ Result<std::string> json_part(std::string_view part) {
 Result<void> check_algorithm(const json& header, const VerifyingKey& key) {
   const auto named = required_text_field(header, "alg");
   if (!named) return fail(errc::jwt_algorithm, field::token_header);
-  // RFC 8725 §3.1, §3.2. "none" comes in any case in attacks.
+  // RFC 8725 §3.1, §3.2. Attacks spell "none" in any letter case.
   const std::string lower = ascii_lower(*named);
   if (lower == "none") return fail(errc::jwt_none, field::token_header);
   if (lower.starts_with("hs")) return fail(errc::jwt_shared_secret, field::token_header);

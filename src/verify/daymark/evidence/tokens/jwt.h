@@ -1,5 +1,5 @@
-// Signed JSON tokens (JWS compact form, RFC 7515, RFC 7519) by a key that the asker gave. The token
-// itself decides nothing: not the key, not the algorithm.
+// Signed JSON tokens (JWS compact form, RFC 7515, RFC 7519) by a key that the caller gave. The
+// token itself decides nothing: not the key, not the algorithm.
 #pragma once
 
 #include <string>
@@ -22,7 +22,7 @@ struct Jwt {
 /// header or claims are no JSON object without repeated names.
 [[nodiscard]] Result<Jwt> parse_jwt(std::string_view token);
 
-/// Claims whose signature held. Only verify_jwt makes one.
+/// Claims with a valid signature. Only verify_jwt constructs one.
 class VerifiedJwt {
  public:
   /// One JSON object.

@@ -9,7 +9,7 @@ namespace daymark::evidence {
 
 namespace {
 
-/// Takes the characters away where the text begins with them, with blanks before each.
+/// Removes `marks` from the start of the text, allowing white space before each.
 bool take_marks(std::string_view& text, std::string_view marks) {
   for (const char mark : marks) {
     const std::size_t at = text.find_first_not_of(" \t\r\n");

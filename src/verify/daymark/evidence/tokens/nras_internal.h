@@ -23,7 +23,7 @@ struct NrasAnswer {
 /// Errors: errc::token_form.
 [[nodiscard]] Result<NrasAnswer> read_nras_answer(std::string_view text);
 
-/// What became of the token of one device, whose digest the result states.
+/// Describes whether a device's token matches the digest in the result.
 [[nodiscard]] std::string_view device_token_words(const NrasAnswer& answer, std::string_view name,
                                                   std::string_view sha256);
 

@@ -22,7 +22,7 @@ std::string rule_words(std::string_view kind, Errc reason) {
   return fmt::format("{}: {}", kind, entry_of(reason).name);
 }
 
-/// Claims of either form: whether they could be read, and whether their times hold.
+/// Checks that JSON or CBOR claims were parsed, and that their times are valid.
 template <class Claims>
 SubmoduleVerdict settled_claims(const Result<Claims>& claims, const TokenOptions& options) {
   constexpr std::string_view kind = "claims";
@@ -65,7 +65,7 @@ SubmoduleVerdict judge_nested(ByteView content, const TokenOptions& options) {
   return settled_submodule(found.verdict, rule_words(kind, found.reason.code));
 }
 
-/// ["JWT", text], or [hash, digest] of a token that comes apart.
+/// Handles ["JWT", text], and [hash, digest] for a detached token.
 SubmoduleVerdict judge_listed(const CborItem& value, const TokenOptions& options) {
   const auto items = value.items();
   if (!items || items->size() != 2) {
@@ -83,7 +83,7 @@ SubmoduleVerdict judge_listed(const CborItem& value, const TokenOptions& options
                            fmt::format("unknown kind {}", cbor_words(items->front(), 40)));
 }
 
-/// A token by its own tag, as drafts had it; the RFC puts a byte string around it.
+/// Drafts embedded a tagged token directly. The RFC wraps it in a byte string.
 SubmoduleVerdict judge_tagged(const CborItem& value, const TokenOptions& options) {
   if (value.tag() == tag_nested_bundle) {
     return settled_submodule(Verdict::undecided, "a detached EAT bundle inside a token");

@@ -10,7 +10,7 @@
 
 namespace daymark::evidence {
 
-/// Most tokens inside one another.
+/// The maximum nesting depth of tokens.
 inline constexpr unsigned submodule_depth_max = 4;
 
 struct SubmoduleVerdict {
@@ -20,9 +20,9 @@ struct SubmoduleVerdict {
   std::string words;
 };
 
-/// Claims are the outer signer's own word: judged for form and times. A token is judged by the key
-/// that the asker named; one that another key signed stays undecided, and so does the digest of one
-/// that is elsewhere, and any kind that is not known. Freshness is the outer token's.
+/// Embedded claims are checked only for format and times, because the outer signer vouches for
+/// them. A nested token is verified with the caller's key. It stays undecided if another key signed
+/// it, as do a detached digest and an unknown kind. Freshness comes from the outer token.
 [[nodiscard]] std::vector<SubmoduleVerdict> judge_submodules(const CborTree& claims,
                                                              const TokenOptions& options);
 

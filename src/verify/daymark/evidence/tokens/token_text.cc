@@ -38,7 +38,7 @@ std::string_view trimmed_text(ByteView content) {
   std::string_view text = text_of(content);
   take_prefix(text, "\xEF\xBB\xBF");
   text = trim(text);
-  // As an HTTP header has it, and as a shell prints a member of JSON.
+  // "Bearer" comes from an HTTP header, and quotes from printing a JSON field.
   if (take_prefix(text, "Bearer ")) text = trim(text);
   const bool quoted = text.size() > 1 && text.starts_with("\"eyJ") && text.ends_with('"');
   return quoted ? text.substr(1, text.size() - 2) : text;

@@ -1,4 +1,4 @@
-// Tokens in words, for verdicts and explanations.
+// Describes tokens for verdicts and explanations.
 #pragma once
 
 #include <string>
@@ -14,7 +14,7 @@
 
 namespace daymark::evidence {
 
-/// Without what people leave around a token: white space, a byte-order mark, quotes, "Bearer".
+/// Removes white space, a byte order mark, quotes and "Bearer" from around a token.
 [[nodiscard]] std::string_view trimmed_text(ByteView content);
 
 /// Without the line ends that an editor or a mail put into a token.

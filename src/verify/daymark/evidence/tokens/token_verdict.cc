@@ -58,8 +58,8 @@ std::string reference_words(const CorimReference& one, const Result<void>& valid
   return fmt::format("{} ({})", one.file, valid ? "used" : entry_of(valid.error().code).name);
 }
 
-/// Whether every component of the token is among the values of those CoRIMs that are about its
-/// implementation and valid at the time asked about. Each CoRIM's fate is added to `facts`.
+/// Checks that each component of the token is in a CoRIM that is for its implementation and valid
+/// at the requested time. The result for each CoRIM is added to `facts`.
 Answer known_components(const PsaToken& token, const TokenOptions& options,
                         std::vector<Fact>& facts) {
   Measurements values;
@@ -82,7 +82,7 @@ Answer known_components(const PsaToken& token, const TokenOptions& options,
   return {Finding::held, {errc::psa_match, no_field, 0}};
 }
 
-/// Whether one claim at least is a token's: signed bytes without any say nothing.
+/// True if there is at least one known token claim. Signed bytes without one prove nothing.
 bool has_known_claim(const CborTree& claims) {
   const auto pairs = claims.root().pairs();
   return pairs && std::ranges::any_of(*pairs, [](const CborPair& pair) {
@@ -97,12 +97,12 @@ std::string profile_of(const CborTree& claims) {
   return profile ? cbor_words(*profile) : "none";
 }
 
-/// Puts the questions to one token, one after another; after the first that failed none is put.
+/// Runs the checks on one token in order, and stops at the first failure.
 class TokenJudge {
  public:
   TokenJudge(const TokenOptions& options, EvidenceVerdict& out) : options_(options), out_(out) {}
 
-  /// Records a question. Returns whether it held.
+  /// Records a check, and returns whether it passed.
   bool ask(std::string_view question, const Result<void>& answer) {
     out_.grounds.push_back({question, answer ? Finding::held : Finding::failed});
     if (!answer) out_.genuine = {Finding::failed, answer.error()};
@@ -138,7 +138,7 @@ class TokenJudge {
     json_claims(verified->claims());
   }
 
-  /// The answer's tokens of devices are not judged by themselves: the result names their digests.
+  /// The device tokens are not verified separately, because the signed result has their digests.
   void nras(std::string_view text) {
     out_.kind = "nras";
     auto answer = read_nras_answer(text);
@@ -200,14 +200,14 @@ class TokenJudge {
     submodules(claims);
   }
 
-  /// Each with its own verdict; one that is refused refuses the token.
+  /// Each submodule gets its own verdict, and a refused one refuses the token.
   void submodules(const CborTree& claims) {
     if (out_.genuine.finding != Finding::held) return;
     for (const SubmoduleVerdict& one : judge_submodules(claims, options_))
       if (!take_submodule(one)) return;
   }
 
-  /// Returns whether the token may go on.
+  /// Returns whether verification should continue.
   bool take_submodule(const SubmoduleVerdict& one) {
     out_.facts.push_back(
         {"submodule " + one.name, fmt::format("{} ({})", name_of(one.verdict), one.words)});
@@ -241,7 +241,7 @@ class TokenJudge {
       if (!json_submodule(one)) return;
   }
 
-  /// Returns whether the token may go on.
+  /// Returns whether verification should continue.
   bool json_submodule(const JsonSubmodule& one) {
     if (one.form == JsonSubmodule::Form::digest && !answer_.result.empty()) {
       out_.facts.push_back({"submodule " + one.name,
@@ -253,7 +253,7 @@ class TokenJudge {
     return take_submodule(verdict);
   }
 
-  /// What another verifier found: all right, not, or nothing.
+  /// `good` is another verifier's result, which may be missing.
   void conclude_result(std::optional<bool> good) {
     const Finding finding = !good ? Finding::unknown : *good ? Finding::held : Finding::failed;
     const Errc reason = finding == Finding::held ? errc::ear_affirming : errc::ear_not_affirming;
@@ -262,7 +262,7 @@ class TokenJudge {
   }
 
   void ear(const Result<Ear>& read, const std::string& profile) {
-    // What another verifier says is no device's own word.
+    // Another verifier's result is not evidence from a device.
     out_.level = Level::declared;
     if (!read && read.error().code == errc::token_profile) {
       out_.facts.push_back({"unknown profile", profile});
@@ -284,7 +284,7 @@ class TokenJudge {
     times_and_nonce(claims.not_before, claims.expires, answers);
   }
 
-  /// `answers`: whether the token states the challenge, where there is one.
+  /// `answers` is true if the token contains the challenge.
   void times_and_nonce(std::optional<UnixMillis> begin, std::optional<UnixMillis> end,
                        bool answers) {
     Result<void> valid = ok();
@@ -312,7 +312,7 @@ class TokenJudge {
   NrasAnswer answer_;
 };
 
-/// The verdict of all answers: the first that failed, else the first that is unknown.
+/// The first failed check decides the verdict, or else the first unknown one.
 void conclude(EvidenceVerdict& out) {
   for (const Finding finding : {Finding::failed, Finding::unknown}) {
     for (const Answer* const answer : {&out.genuine, &out.known, &out.allowed}) {

@@ -1,5 +1,5 @@
-// Verdicts on tokens of others: PSA and other EATs (CWT, JWT), CoRIM, and attestation results (EAR,
-// and the answers of NVIDIA's service).
+// Verifies third-party tokens: PSA and other EATs (CWT, JWT), CoRIMs, and attestation results (EAR
+// and the responses of NVIDIA's service).
 #pragma once
 
 #include <optional>
@@ -13,7 +13,7 @@
 
 namespace daymark::evidence {
 
-/// A CoRIM as reference values, or why this file is none.
+/// A CoRIM with reference values, verified or with the reason why it is invalid.
 struct CorimReference {
   /// Printed in the verdict.
   std::string file;
@@ -21,25 +21,25 @@ struct CorimReference {
 };
 
 struct TokenOptions {
-  /// The key that the asker trusts for this token; without it nothing is judged but the form.
+  /// The key that the caller trusts for this token. Without it, only the format is checked.
   std::optional<VerifyingKey> key;
-  /// The challenge that the asker drew. Without it freshness is not judged.
+  /// The challenge that the caller drew. Without it freshness is not judged.
   std::optional<std::vector<Byte>> nonce;
   UnixMillis as_of;
   /// Those about other implementations may be among them.
   std::span<const CorimReference> references = {};  // NOLINT(readability-redundant-member-init)
-  /// How many tokens stand around this one.
+  /// The nesting depth of this token.
   unsigned depth = 0;
 };
 
 /// Whether a file is for verify_token: CBOR by its tag (COSE, CoRIM), a signed JSON token, the JSON
 /// claims of an attestation result, or an answer of NVIDIA's attestation service. A byte-order
-/// mark, blanks, quotes and "Bearer" around text are passed over.
+/// mark, blanks, quotes and "Bearer" around text are skipped.
 [[nodiscard]] bool is_token_file(ByteView content);
 
-/// Genuine means that the given key signed it and that its form, nonce and times are right. The
-/// level is L1: the key is the asker's word, and where it is kept the token can't show. A CoRIM or
-/// another verifier's result is L0: nobody's device says anything in it.
+/// Genuine means that the given key signed the token, and that its format, nonce and times are
+/// valid. The level is L1, because the token cannot show where the key is kept. A CoRIM or another
+/// verifier's result is L0, because no device signed it.
 [[nodiscard]] EvidenceVerdict verify_token(const std::string& file, ByteView content,
                                            const TokenOptions& options);
 

@@ -12,7 +12,7 @@ struct x509_store_st;
 
 namespace daymark::evidence {
 
-/// Safe from several threads.
+/// Thread-safe.
 class EkAuthorities {
  public:
   /// Errors: errc::chain_pem, errc::ek_chain.

@@ -26,8 +26,8 @@ constexpr const char* oid_version = "2.23.133.2.3";
 constexpr const char* oid_ek_purpose = "2.23.133.8.1";
 constexpr std::size_t attribute_size_max = 64;
 
-/// Infineon names its RSA keys RSAES-OAEP (RFC 4055 §4), which OpenSSL takes for no key: reads the
-/// same numbers as those of a plain RSA key, in place. What was signed stays as it came.
+/// Infineon labels its RSA keys RSAES-OAEP (RFC 4055 §4), which OpenSSL cannot load. This reloads
+/// the key as plain RSA, and leaves the signed bytes unchanged.
 void read_oaep_key(X509* certificate) {
   ASN1_OBJECT* algorithm = nullptr;
   const unsigned char* bits = nullptr;
@@ -44,11 +44,11 @@ void read_oaep_key(X509* certificate) {
 }
 
 struct FoundCertificate {
-  X509Owner x509;        ///< null where there is none
+  X509Owner x509;        ///< null if there is none
   std::size_t size = 0;  ///< of its DER; what follows is padding
 };
 
-/// The certificate at the front of `file`, with nothing but 00 or FF behind it.
+/// The certificate at the front of `file`, with nothing but 00 or FF after it.
 FoundCertificate find_certificate(ByteView file) {
   if (file.empty() || file.size() > ek_certificate_max) return {};
   const unsigned char* at = file.data();
@@ -74,7 +74,7 @@ const X509_NAME* directory_name(const GENERAL_NAMES* names) {
   return found;
 }
 
-/// A printable value that stands there once; empty otherwise.
+/// Returns an empty string unless the attribute occurs once and is printable.
 std::string attribute_of(const X509_NAME* name, const char* oid) {
   const ObjectOwner object(OBJ_txt2obj(oid, 1));
   const int at = object ? X509_NAME_get_index_by_OBJ(name, object.get(), -1) : -1;
@@ -117,7 +117,7 @@ std::vector<Byte> modulus_of(EVP_PKEY* key) {
   return out;
 }
 
-/// In RFC 2253's form; empty where the library refuses.
+/// In RFC 2253's form; empty if the library refuses.
 std::string issuer_text(const X509* certificate) {
   const BioOwner out(BIO_new(BIO_s_mem()));
   const bool written = out && X509_NAME_print_ex(out.get(), X509_get_issuer_name(certificate), 0,
@@ -200,7 +200,7 @@ Result<void> EkAuthorities::check(ByteView der, UnixMillis time) const {
   const bool ready =
       context && X509_STORE_CTX_init(context.get(), store_.get(), found.x509.get(), nullptr) == 1;
   if (!ready) return fail(errc::ek_chain);
-  // What was given is trusted, whether it signed itself or not.
+  // Every given certificate is trusted, even if it is not self-signed.
   X509_VERIFY_PARAM* const rules = X509_STORE_CTX_get0_param(context.get());
   X509_VERIFY_PARAM_set_time(rules, static_cast<time_t>(time.value / 1000));
   X509_VERIFY_PARAM_set_flags(rules, X509_V_FLAG_PARTIAL_CHAIN);

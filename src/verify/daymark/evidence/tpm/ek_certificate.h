@@ -14,28 +14,28 @@ namespace daymark::evidence {
 
 inline constexpr std::size_t ek_certificate_max = 4096;
 
-/// What a certificate says; nothing of it is believed before check_ek_issuer held.
+/// The content of a certificate. It is untrusted until check_ek_issuer succeeds.
 struct EkCertificate {
-  std::string manufacturer;  ///< "id:" and 8 hex digits (TCG vendor id); empty where it names none
-  std::string model;         ///< empty where it names none, as those of Google's virtual TPMs
+  std::string manufacturer;  ///< "id:" and 8 hex digits (TCG vendor id); empty if it names none
+  std::string model;         ///< empty if it names none, as those of Google's virtual TPMs
   std::string version;
   std::vector<Byte> modulus;  ///< of an RSA key; empty for ECC
   /// Its issuer's name as RFC 2253 writes it.
   std::string issuer = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// One certificate as TPMs and their tools hand it out: DER, perhaps filled up with 00 or FF to the
+/// One certificate as TPMs and their tools hand it out: DER, perhaps padded with 00 or FF to the
 /// size of its NV index. The key is RSA of 2048 to 4096 bits, also under the name of RSAES-OAEP, or
 /// ECC on P-256 or P-384. Errors: errc::tpm_part_empty, errc::ek_certificate for what is no
 /// certificate, errc::ek_purpose, errc::ek_key_kind.
 [[nodiscard]] Result<EkCertificate> read_ek_certificate(ByteView file);
 
-/// As above, for the endorsement key that a governor's TPM has: RSA 2048, and nothing behind the
+/// As above, for the endorsement key that a governor's TPM has: RSA 2048, and nothing after the
 /// certificate. Errors: errc::ek_certificate, errc::ek_key_kind.
 [[nodiscard]] Result<EkCertificate> parse_ek_certificate(ByteView der);
 
-/// Checks that one of the authorities in `pem` issued it, directly or over others in `pem`, and all
-/// were valid at `time`. `der` may be filled up. Errors: errc::ek_chain, errc::ek_certificate,
+/// Checks that an authority in `pem` issued it, directly or through others in `pem`, and that all
+/// were valid at `time`. `der` may be padded. Errors: errc::ek_chain, errc::ek_certificate,
 /// errc::chain_pem.
 [[nodiscard]] Result<void> check_ek_issuer(ByteView der, std::string_view pem, UnixMillis time);
 

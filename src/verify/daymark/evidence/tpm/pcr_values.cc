@@ -22,7 +22,7 @@ std::unexpected<Error> bad_text() {
   return fail(errc::pcr_values_form, field::tpm_pcr);
 }
 
-/// "sha256:" opens a bank, "7 : 0x12…" is a value; what else these tools print is passed over.
+/// "sha256:" opens a bank, "7 : 0x12…" is a value; what else these tools print is skipped.
 class PrintedBanks {
  public:
   Result<void> take_line(std::string_view line) {
@@ -107,7 +107,7 @@ std::size_t pcrs_in(std::span<const PcrSelection> banks) {
   return out;
 }
 
-/// Gives the selected PCRs their values, in order; as many as pcrs_in says.
+/// Assigns the values to the selected PCRs in order. There must be pcrs_in() values.
 PcrBanks spread(std::span<const std::vector<Byte>> values, std::span<const PcrSelection> banks) {
   PcrBanks out;
   std::size_t next = 0;
@@ -182,7 +182,7 @@ Result<PcrBanks> serialized_values(ByteView content) {
   return fit_their_banks(out) ? Result<PcrBanks>(std::move(out)) : bad_values();
 }
 
-/// Digests one behind the other, each as long as its bank's.
+/// Reads concatenated digests, each of its bank's size.
 Result<PcrBanks> bare_values(ByteView content, ByteView attest) {
   DAYMARK_TRY(const auto banks, selected_banks(attest));
   std::vector<std::vector<Byte>> values;
@@ -217,7 +217,7 @@ Result<PcrValues> values_of_bank(const json& bank, std::uint16_t hash) {
 
 Result<PcrBanks> json_values(std::string_view text) {
   DAYMARK_TRY(const json all, parse_json(text));
-  // The banks may stand in "banks" or alone.
+  // The "banks" wrapper is optional.
   const json& banks = all.contains("banks") ? all.at("banks") : all;
   if (!banks.is_object() || banks.empty()) return bad_values();
   PcrBanks out;
@@ -248,7 +248,7 @@ bool begins_json(ByteView content) {
 
 Result<PcrBanks> number_pcr_values(std::span<const std::vector<Byte>> values, ByteView attest) {
   DAYMARK_TRY(auto banks, selected_banks(attest));
-  // A whole bank is taken too: the quote's digest says which of it count.
+  // A whole bank is accepted too. The quote's selection decides which values count.
   if (banks.size() == 1 && values.size() == pcr_count) banks.front().mask = (1U << pcr_count) - 1;
   if (values.size() != pcrs_in(banks)) return fail(errc::pcr_values_count, field::tpm_pcr);
   return spread(values, banks);

@@ -1,4 +1,4 @@
-// PCR values as files bring them.
+// Helpers for reading PCR values from files.
 #pragma once
 
 #include <span>
@@ -15,8 +15,9 @@ namespace daymark::evidence {
 /// A bank's algorithm by its name, "SHA256", "sha256" or "SHA-256"; 0 for others.
 [[nodiscard]] std::uint16_t bank_of_name(std::string_view name);
 
-/// Values without numbers: of all PCRs of the quote's one bank, or of those that it selects, bank
-/// by bank. Errors: errc::pcr_values_count, errc::pcr_values_form, those of parse_tpms_attest.
+/// Assigns unnumbered values to PCRs: either to all PCRs of the quote's only bank, or to the
+/// selected ones, bank by bank. Errors: errc::pcr_values_count, errc::pcr_values_form, those of
+/// parse_tpms_attest.
 [[nodiscard]] Result<PcrBanks> number_pcr_values(std::span<const std::vector<Byte>> values,
                                                  ByteView attest);
 

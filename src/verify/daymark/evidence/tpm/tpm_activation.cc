@@ -44,8 +44,8 @@ Result<void> check_answer(const TpmActivation& activation) {
   return ordered ? ok() : fail(errc::activation_time, field::tpm_enrolment);
 }
 
-/// With the seed everybody can do what the challenger did, but for the padding of RSA-OAEP: that
-/// the encrypted seed holds this one stays the challenger's word.
+/// With the seed, anyone can recompute the credential. RSA-OAEP padding is random, so only the
+/// challenger vouches that the encrypted seed contains this seed.
 Result<void> check_credential(const TpmActivation& activation, const TpmName& name) {
   if (!activation.seed) return ok();
   DAYMARK_TRY(const auto blob, tpm_credential_blob(*activation.seed, name, activation.answer));

@@ -29,7 +29,7 @@ inline constexpr std::size_t tpm_activation_max = 8192;
 inline constexpr std::size_t challenger_name_max = 128;
 
 struct TpmActivation {
-  std::vector<Byte> certificate;  ///< of the endorsement key, DER; empty where none was shown
+  std::vector<Byte> certificate;  ///< of the endorsement key, DER; empty if none was shown
   std::vector<Byte> endorsement;  ///< TPMT_PUBLIC
   std::vector<Byte> attestation;  ///< TPMT_PUBLIC
   TpmCredential credential;
@@ -43,7 +43,7 @@ struct TpmActivation {
   UnixMillis answered;
 };
 
-/// What a challenger holds on to before the answer comes.
+/// The challenger's commitment to the secret, made before the TPM answers.
 [[nodiscard]] Digest activation_commitment(const Digest& secret);
 
 [[nodiscard]] std::vector<Byte> print_tpm_activation(const TpmActivation& activation);
@@ -57,15 +57,15 @@ struct TpmActivation {
 /// Whether a file has the form of a signed transcript; nothing is verified.
 [[nodiscard]] bool is_tpm_activation(ByteView content);
 
-/// A transcript by a challenger, whose parts belong together. Only open_tpm_activation makes one.
+/// A signed transcript whose parts are consistent. Only open_tpm_activation constructs one.
 class VerifiedTpmActivation {
  public:
   [[nodiscard]] const TpmActivation& content() const { return content_; }
 
-  /// Nothing where no certificate was shown.
+  /// Nothing if no certificate was shown.
   [[nodiscard]] const std::optional<EkCertificate>& certificate() const { return certificate_; }
 
-  /// Whether the disclosed seed gave the credential again.
+  /// True if the credential was recomputed from a disclosed seed.
   [[nodiscard]] bool recomputed() const { return content_.seed.has_value(); }
 
  private:
@@ -88,15 +88,15 @@ class VerifiedTpmActivation {
     ByteView message, const crypto::PublicKey& challenger);
 
 struct TpmActivationOptions {
-  /// Whose transcripts count; without it nothing is judged but the form.
+  /// The trusted challenger. Without it, only the format is checked.
   std::optional<crypto::PublicKey> challenger;
   /// Authorities for endorsement certificates, PEM; without it the issuer is not judged.
   std::string authorities;
   UnixMillis as_of;
 };
 
-/// Kind "tpm-activation", L0: no device says anything in it. Genuine means that the given
-/// challenger signed it and its parts belong together.
+/// Returns a verdict of kind "tpm-activation". It is L0, because no device signed it. Genuine means
+/// that the given challenger signed it and that its parts are consistent.
 [[nodiscard]] EvidenceVerdict verify_tpm_activation(ByteView content,
                                                     const TpmActivationOptions& options);
 

@@ -1,4 +1,4 @@
-// Verdict on the transcript of an activation, and its words.
+// Verifies and explains the transcript of a credential activation.
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"

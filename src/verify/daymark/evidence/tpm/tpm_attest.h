@@ -1,7 +1,7 @@
 // Statements of a TPM 2.0 (TPMS_ATTEST, TPM 2.0 Library part 2 §10.12) in all the forms that other
 // software's TPMs send: quotes over any banks, certified objects and NV contents, time, creation.
 //
-// Parsing only: nothing parsed is to be believed before it is verified (tpm_quote.h). Views point
+// Parsing only: nothing parsed may be trusted until it is verified (tpm_quote.h). Views point
 // into the input. What Daymark's own chips may say of it is checked by tpm_structures.h.
 #pragma once
 
@@ -14,7 +14,7 @@
 
 namespace daymark::evidence {
 
-/// Longest statement that is looked at.
+/// Longest statement that is accepted.
 inline constexpr std::size_t tpms_attest_max = 4096;
 /// PCR banks in one selection at most.
 inline constexpr std::size_t pcr_banks_max = 16;
@@ -68,7 +68,7 @@ struct TpmsTime {
 struct TpmsAttest {
   TpmStatementKind kind{};
   ByteView signer;             ///< qualified name of the key
-  ByteView extra;              ///< the asker's nonce
+  ByteView extra;              ///< the caller's nonce
   std::uint64_t clock = 0;     ///< ms for which this TPM has ever run since it was cleared
   std::uint32_t resets = 0;    ///< since the TPM was last cleared
   std::uint32_t restarts = 0;  ///< resumes since the last reset

@@ -27,10 +27,10 @@ inline constexpr std::size_t tpm_identity_max = 6144;
 inline constexpr std::size_t tpm_attested_max = 6144;
 inline constexpr std::size_t tpm_enrolment_max = 16384;
 
-/// What a chip's host says of its TPM. Nothing of it is believed before it is enrolled.
+/// A host's description of its TPM. It is untrusted until it is enrolled.
 struct TpmIdentity {
   crypto::PublicKey chip;
-  std::vector<Byte> certificate;  ///< of the endorsement key, DER; empty where the TPM has none
+  std::vector<Byte> certificate;  ///< of the endorsement key, DER; empty if the TPM has none
   std::vector<Byte> endorsement;  ///< TPMT_PUBLIC
   std::vector<Byte> attestation;  ///< TPMT_PUBLIC
   std::uint32_t index = 0;        ///< of the NV counter
@@ -45,8 +45,8 @@ struct TpmAttested {
   TpmSigned counter;
 };
 
-/// What the maker keeps of an enrolment. The secret came back from the TPM; whoever holds that TPM
-/// can show it again.
+/// The maker's record of an enrolment. The TPM returned the secret, and only that TPM can recover
+/// it again.
 struct TpmEnrolment {
   TpmIdentity identity;
   TpmCredential credential;
@@ -55,7 +55,7 @@ struct TpmEnrolment {
   UnixMillis time;
 };
 
-/// What the TPM's statements about `attestation` answer.
+/// The nonce that the TPM's statements about `attestation` must contain.
 [[nodiscard]] Digest binding_nonce(ByteView attestation);
 
 // Encodings. Readers answer errc::tpm_document or errc::cbor_*.
@@ -76,9 +76,9 @@ struct BoundAttestation {
   std::uint64_t counter = 0;  ///< of the chip, as the TPM certified it
 };
 
-/// Chip's signature, quote, certified counter, and that counter and base give the chip's counter.
-/// Checks that `identity` is this chip's TPM is the caller's to know.
-/// Errors: those of verify_attestation and AttestationKey; errc::tpm_counter.
+/// Verifies the GPU's signature, the quote and the certified counter, and that the counter and its
+/// base give the GPU's counter. The caller must know that `identity` is this GPU's TPM. Errors:
+/// those of verify_attestation and AttestationKey, errc::tpm_counter.
 [[nodiscard]] Result<BoundAttestation> verify_tpm_attested(const TpmAttested& attested,
                                                            const TpmIdentity& identity);
 
@@ -88,7 +88,7 @@ struct BoundAttestation {
 [[nodiscard]] Result<EkCertificate> certificate_of(const TpmIdentity& identity);
 
 /// A signed enrolment whose parts belong together: signature of the maker, certificate of the
-/// endorsement key, first attestation. Only open_tpm_enrolment makes one.
+/// endorsement key, first attestation. Only open_tpm_enrolment constructs one.
 class VerifiedTpmEnrolment {
  public:
   [[nodiscard]] const TpmEnrolment& content() const { return content_; }

@@ -32,7 +32,7 @@ bool set_identity_label(EVP_PKEY_CTX* context) {
   return taken;
 }
 
-/// Empty where the library refuses.
+/// Empty if the library refuses.
 std::vector<Byte> oaep(EVP_PKEY* key, ByteView plain) {
   const KeyContextOwner context(EVP_PKEY_CTX_new_from_pkey(nullptr, key, nullptr));
   const bool ready = context && EVP_PKEY_encrypt_init(context.get()) == 1 &&

@@ -1,5 +1,5 @@
-// A credential for a TPM, made without one (TPM 2.0 Library, part 1 §24): only the TPM that holds
-// the endorsement key gives the secret back, and only if it holds the named key as well.
+// Makes a credential for a TPM in software (TPM 2.0 Library, part 1 §24). Only the TPM with the
+// endorsement key can recover the secret, and only if it also has the named key.
 #pragma once
 
 #include <vector>
@@ -19,8 +19,7 @@ struct TpmCredential {
 inline constexpr std::size_t credential_blob_max = 128;
 inline constexpr std::size_t credential_seed_max = 256;
 
-/// The blob for a seed: everything in a credential that follows from its inputs. Errors:
-/// errc::tpm_key_kind where the library refuses.
+/// Returns the deterministic part of a credential. Errors: errc::tpm_key_kind if OpenSSL fails.
 [[nodiscard]] Result<std::vector<Byte>> tpm_credential_blob(const Digest& seed, const TpmName& name,
                                                             const Digest& secret);
 

@@ -178,8 +178,8 @@ class LogReader {
     return ok();
   }
 
-  /// Where PCR 0 starts: by EV_NO_ACTION "StartupLocality" before it is extended, once, or by a
-  /// first event of the hardware root, behind which StartupLocality only repeats it.
+  /// Finds the initial value of PCR 0. It comes from one EV_NO_ACTION "StartupLocality" before the
+  /// first extension, or from a first H-CRTM event, which a later StartupLocality only repeats.
   Result<void> note_locality(const LogEvent& event) {
     if (event.extends()) {
       const bool first = event.pcr == 0 && !started_;

@@ -52,7 +52,7 @@ struct EventLog {
   [[nodiscard]] std::optional<std::size_t> place_of(std::uint16_t hash) const;
 };
 
-/// "separator", "EFI boot services application", … ; "event 0x…" is the caller's where it is empty.
+/// Returns a name such as "separator", or an empty string for an unknown type.
 [[nodiscard]] std::string_view event_type_name(std::uint32_t type);
 
 /// Errors, with the offset of the event: errc::tpmlog_empty, errc::tpmlog_form, errc::tpmlog_sha1
@@ -63,10 +63,9 @@ struct EventLog {
 /// Values by PCR.
 using PcrValues = std::map<unsigned, std::vector<Byte>>;
 
-/// What the log adds up to in one bank: every PCR into which it extends something. PCRs 17 to 22
-/// start at zero, as a dynamic launch leaves them.
-/// Errors: errc::tpmlog_bank_missing for an algorithm that the log, one of its events or this
-/// library lacks.
+/// Computes the value of every PCR that the log extends in one bank. PCRs 17 to 22 start at zero,
+/// as after a dynamic launch. Errors: errc::tpmlog_bank_missing if the log, one of its events or
+/// this library lacks the algorithm.
 [[nodiscard]] Result<PcrValues> replay_event_log(const EventLog& log, std::uint16_t hash);
 
 }  // namespace daymark::evidence

@@ -26,7 +26,7 @@ class TpmWords {
     at_ += size;
   }
 
-  /// A view that was taken from the input; what comes next is behind it.
+  /// Adds a field that points into the input. The next field starts after it.
   void view(std::string name, ByteView bytes) {
     if (bytes.data() != nullptr && !bytes.empty()) {
       at_ = static_cast<std::size_t>(bytes.data() - input_.data());

@@ -1,5 +1,5 @@
-// Statements, keys, signatures and event logs of TPMs in words, field by field. Nothing here is
-// verified.
+// Explains TPM statements, keys, signatures and event logs field by field. Nothing is verified
+// here.
 #pragma once
 
 #include <optional>
@@ -17,13 +17,13 @@ namespace daymark::evidence {
 /// TPMT_SIGNATURE. Errors: those of parse_tpmt_signature.
 [[nodiscard]] Result<Explanation> explain_tpm_signature(ByteView signature);
 
-/// Every event, then what each bank adds up to. Errors: those of parse_event_log.
+/// Lists every event, and then the resulting PCR values. Errors: those of parse_event_log.
 [[nodiscard]] Result<Explanation> explain_event_log(ByteView log);
 
 /// JSON of parse_tpm_file's forms: the statement in it. Errors: those of both.
 [[nodiscard]] Result<Explanation> explain_tpm_file(ByteView content);
 
-/// Whichever of the above begins like this; nothing where none does.
+/// Detects one of the formats above. Returns nothing for any other content.
 [[nodiscard]] std::optional<Result<Explanation>> explain_tpm_any(ByteView content);
 
 }  // namespace daymark::evidence

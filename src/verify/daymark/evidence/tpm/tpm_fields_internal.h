@@ -34,12 +34,12 @@ inline constexpr std::uint16_t p256 = 0x0003;
 inline constexpr std::uint16_t p384 = 0x0004;
 }  // namespace tpm_curve
 
-/// TPM_GENERATED: the mark of what a TPM made itself.
+/// TPM_GENERATED, which starts every structure that the TPM itself created.
 inline constexpr std::uint32_t tpm_magic = 0xFF544347;
 /// TPM2B_NAME at most: algorithm and digest, or a handle.
 inline constexpr std::size_t tpm_name_max = 68;
 
-/// Reads fields from the front; what doesn't fit is remembered and reported once, at the end.
+/// Reads fields in order. A read past the end sets broken(), so that the caller checks only once.
 template <std::endian Order>
 class FieldReader {
  public:

@@ -13,7 +13,7 @@ namespace daymark::evidence {
 /// OpenSSL's hash; null for one that is not known here. Owned by the library.
 [[nodiscard]] const EVP_MD* tpm_hash(std::uint16_t algorithm);
 
-/// The digest of the parts, one behind the other; empty for an algorithm that is not known here.
+/// Hashes the concatenated parts. The result is empty for an unsupported algorithm.
 [[nodiscard]] std::vector<Byte> tpm_digest(std::uint16_t algorithm,
                                            std::span<const ByteView> parts);
 

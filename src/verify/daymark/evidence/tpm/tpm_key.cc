@@ -27,8 +27,8 @@ struct TpmKey::Parts {
 
 namespace {
 
-// Azure's attestation report of a virtual TPM: 32 bytes of head, 1184 of hardware report, then a
-// head of 20 bytes whose last word counts the JSON behind it.
+// Azure's attestation report for a virtual TPM has a 32-byte header, a hardware report of 1184
+// bytes, and a 20-byte header whose last word is the size of the JSON that follows.
 constexpr std::string_view azure_mark = "HCLA";
 constexpr std::size_t azure_count_at = 0x4D0;
 constexpr std::size_t azure_json_at = 0x4D4;
@@ -64,7 +64,7 @@ Result<std::vector<Byte>> azure_modulus(ByteView report) {
   return fail(errc::ak_form, field::tpm_key);
 }
 
-/// The DER between the lines of one PEM text "PUBLIC KEY"; empty where there is none.
+/// The DER between the lines of one PEM text "PUBLIC KEY"; empty if there is none.
 std::vector<Byte> pem_public_key(std::string_view text) {
   constexpr std::string_view first = "-----BEGIN PUBLIC KEY-----";
   constexpr std::string_view last = "-----END PUBLIC KEY-----";
@@ -79,7 +79,7 @@ std::vector<Byte> pem_public_key(std::string_view text) {
   return from_base64(body).value_or(std::vector<Byte>());
 }
 
-/// Null unless `der` is one SubjectPublicKeyInfo in the one way in which it is written.
+/// Returns null unless `der` is exactly one canonical SubjectPublicKeyInfo.
 KeyOwner key_of_spki(ByteView der) {
   const unsigned char* at = der.data();
   KeyOwner key(d2i_PUBKEY(nullptr, &at, static_cast<long>(der.size())));
@@ -123,13 +123,13 @@ KeyOwner key_of_area(const TpmtPublic& parsed) {
   return nullptr;
 }
 
-/// Whether a scheme in a public area leaves room for our signatures.
+/// True if the public area's scheme allows a supported signature.
 bool scheme_fits(const TpmtPublic& parsed) {
   const std::uint16_t wanted = parsed.type == tpm_alg::rsa ? tpm_alg::rsassa : tpm_alg::ecdsa;
   return parsed.scheme == wanted || parsed.scheme == tpm_alg::null;
 }
 
-/// ECDSA without a frame: DER, else r and s of full length.
+/// Reads ECDSA without TPMT_SIGNATURE: DER, or else r and s of full length.
 Result<EcdsaNumbers> plain_ecdsa(ByteView signature, std::size_t coordinate) {
   if (signature.size() == 2 * coordinate && signature[0] != der::sequence) {
     return EcdsaNumbers{signature.first(coordinate), signature.subspan(coordinate)};
@@ -140,8 +140,8 @@ Result<EcdsaNumbers> plain_ecdsa(ByteView signature, std::size_t coordinate) {
   return EcdsaNumbers{signature.first(coordinate), signature.subspan(coordinate)};
 }
 
-/// Why a signature that is neither framed nor plain is not taken: TPMT_SIGNATURE of another scheme
-/// of part 2 §6.3 (RSAPSS, ECDAA, SM2, ECSCHNORR) has its number in front.
+/// Chooses the error for an unreadable signature. A TPMT_SIGNATURE of an unsupported scheme
+/// (RSAPSS, ECDAA, SM2 or ECSCHNORR, part 2 §6.3) starts with that scheme's number.
 Errc reason_of_form(ByteView signature) {
   constexpr std::array<std::uint16_t, 4> unread{0x0016, 0x001A, 0x001B, 0x001C};
   if (signature.size() < 4) return errc::quote_signature_form;

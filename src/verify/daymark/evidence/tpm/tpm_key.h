@@ -1,4 +1,4 @@
-// Keys that verify statements of a TPM, out of every form in which they are handed around.
+// Parses the keys that verify TPM statements, in all their common formats.
 #pragma once
 
 #include <memory>
@@ -14,7 +14,7 @@ namespace daymark::evidence {
 inline constexpr std::size_t tpm_key_file_max = 64UL << 10;
 
 /// RSA of 2048 to 4096 bits with exponent 65537, or ECC on P-256 or P-384. Copies share the key.
-/// Safe from several threads.
+/// Thread-safe.
 class TpmKey {
  public:
   /// TPMT_PUBLIC, TPM2B_PUBLIC, SubjectPublicKeyInfo as DER or PEM, or Azure's "HCLA" report with
@@ -26,7 +26,7 @@ class TpmKey {
   /// The public area, where the key came with one.
   [[nodiscard]] const std::vector<Byte>& area() const;
 
-  /// The name; empty where the key came without a public area.
+  /// The name; empty if the key came without a public area.
   [[nodiscard]] const std::vector<Byte>& name() const;
 
   /// Checks that the key signs only what its TPM made. Errors: those of
@@ -39,9 +39,9 @@ class TpmKey {
   /// Whether both are the same public key, whatever their attributes.
   [[nodiscard]] bool same_key(const TpmKey& other) const;
 
-  /// Verifies TPMT_SIGNATURE, a plain RSASSA signature, or ECDSA as DER or as r and s; a plain one
-  /// by the hash that the key is for, else SHA-256, or SHA-384 with P-384. The hash that was used.
-  /// Errors: errc::quote_signature_form, errc::quote_signature_scheme, errc::tpm_signature.
+  /// Verifies a TPMT_SIGNATURE, a plain RSASSA signature, or ECDSA as DER or as r and s. A plain
+  /// signature uses the key's hash, or else SHA-256 (SHA-384 for P-384). Returns the hash that was
+  /// used. Errors: errc::quote_signature_form, errc::quote_signature_scheme, errc::tpm_signature.
   [[nodiscard]] Result<std::uint16_t> verify(ByteView message, ByteView signature) const;
 
  private:

@@ -10,7 +10,7 @@ namespace daymark::evidence {
 
 namespace {
 
-/// The quoted value; null where this PCR of this bank was not quoted or not given.
+/// The quoted value; null if this PCR of this bank was not quoted or not given.
 const std::vector<Byte>* quoted_value(const TpmPolicySubject& subject, const AllowedPcr& one) {
   const auto* const quote = std::get_if<TpmsQuote>(&subject.attest.info);
   if (quote == nullptr) return nullptr;

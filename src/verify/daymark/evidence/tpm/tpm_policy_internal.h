@@ -1,4 +1,4 @@
-// What a policy says of TPMs.
+// Applies the TPM clauses of a policy.
 #pragma once
 
 #include "daymark/evidence/policy.h"
@@ -10,11 +10,11 @@ namespace daymark::evidence {
 /// Whether the policy says anything about TPMs.
 [[nodiscard]] bool concerns_tpms(const EvidencePolicy& policy);
 
-/// A statement that was verified, as far as a policy asks.
+/// The parts of a verified statement that a policy can restrict.
 struct TpmPolicySubject {
   const TpmsAttest& attest;
   const PcrBanks& pcrs;
-  /// Nothing where the issuer was not shown.
+  /// Null unless the certificate's issuer was verified.
   const EkCertificate* issued;
   std::span<const Ground> grounds;
 };

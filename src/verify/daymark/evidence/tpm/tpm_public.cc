@@ -61,7 +61,7 @@ void read_ecc_key(TpmFields& in, TpmtPublic& out) {
   out.y = in.sized(coordinate_max);
 }
 
-/// An INTEGER that is not negative, without the zero that keeps it so.
+/// Reads a non-negative INTEGER, and removes its leading zero.
 Result<ByteView> read_positive(der::Reader& in) {
   DAYMARK_TRY(const der::Element number, in.next(der::integer));
   const ByteView bytes = number.content;

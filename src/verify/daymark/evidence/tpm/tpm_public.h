@@ -12,7 +12,7 @@
 
 namespace daymark::evidence {
 
-/// Longest public area and signature that are looked at.
+/// Longest public area and signature that are accepted.
 inline constexpr std::size_t tpmt_public_max = 2048;
 inline constexpr std::size_t tpmt_signature_max = 1024;
 
@@ -26,9 +26,9 @@ inline constexpr std::uint32_t decrypt = 1U << 17U;
 inline constexpr std::uint32_t sign = 1U << 18U;
 }  // namespace tpm_attribute
 
-/// "SHA-256" of a TPM_ALG_ID; empty where it is no hash that is known here.
+/// "SHA-256" of a TPM_ALG_ID; empty if it is no hash that is known here.
 [[nodiscard]] std::string_view tpm_hash_name(std::uint16_t algorithm);
-/// Bytes of its digests; 0 where it is none.
+/// Bytes of its digests; 0 if it is none.
 [[nodiscard]] std::size_t tpm_hash_size(std::uint16_t algorithm);
 
 /// An RSA or ECC key. What does not belong to its kind is zero or empty.
@@ -40,7 +40,7 @@ struct TpmtPublic {
   std::uint16_t symmetric = 0;
   std::uint16_t symmetric_bits = 0;  ///< 0 without a symmetric algorithm, as is the mode
   std::uint16_t symmetric_mode = 0;
-  std::uint16_t scheme = 0;       ///< TPM_ALG_NULL where the asker of a signature chooses
+  std::uint16_t scheme = 0;       ///< TPM_ALG_NULL where the caller of a signature chooses
   std::uint16_t scheme_hash = 0;  ///< 0 without a scheme
   std::uint16_t bits = 0;
   std::uint32_t exponent = 0;  ///< 0 stands for 65537
@@ -53,7 +53,7 @@ struct TpmtPublic {
   [[nodiscard]] bool has(std::uint32_t attribute) const { return (attributes & attribute) != 0; }
 };
 
-/// One public area and nothing behind it. Errors: errc::tpm_structure with the offset,
+/// One public area and nothing after it. Errors: errc::tpm_structure with the offset,
 /// errc::ak_algorithm for objects that are neither RSA nor ECC keys.
 [[nodiscard]] Result<TpmtPublic> parse_tpmt_public(ByteView area);
 
@@ -73,7 +73,7 @@ struct TpmtSignature {
   ByteView s;
 };
 
-/// RSASSA or ECDSA and nothing behind it. Errors: errc::tpm_structure with the offset,
+/// RSASSA or ECDSA and nothing after it. Errors: errc::tpm_structure with the offset,
 /// errc::quote_signature_scheme for any other scheme.
 [[nodiscard]] Result<TpmtSignature> parse_tpmt_signature(ByteView signature);
 

@@ -27,7 +27,7 @@ std::string pcr_list(std::uint32_t mask) {
   return out;
 }
 
-/// The values of a bank's selected PCRs, lowest first; they stay where they are.
+/// Adds views of a bank's selected PCR values, lowest PCR first.
 Result<void> add_selected(const PcrSelection& bank, const PcrValues& values,
                           std::vector<ByteView>& parts) {
   for (unsigned pcr = 0; pcr < pcr_count; ++pcr) {
@@ -41,7 +41,7 @@ Result<void> add_selected(const PcrSelection& bank, const PcrValues& values,
   return ok();
 }
 
-/// Puts one question after another and remembers what became of each.
+/// Runs the checks in order, and records the result of each.
 class QuoteJudge {
  public:
   QuoteJudge(const TpmQuoteEvidence& evidence, const TpmQuoteOptions& options)
@@ -81,7 +81,7 @@ class QuoteJudge {
     out_.grounds.push_back({question, finding});
   }
 
-  void tell(std::string_view name, std::string value) {
+  void add_fact(std::string_view name, std::string value) {
     out_.facts.push_back({std::string(name), std::move(value)});
   }
 
@@ -92,11 +92,11 @@ class QuoteJudge {
     return std::move(out_);
   }
 
-  /// In the order in which less and less is left to believe without the answer.
+  /// The most fundamental checks come first.
   Result<void> judge_genuine() {
     DAYMARK_TRY(attest_, ground("form", parse_tpms_attest(evidence_.attest)));
     DAYMARK_CHECK(ground("kind", check_kind()));
-    tell_statement();
+    add_statement_facts();
     DAYMARK_CHECK(judge_freshness());
     DAYMARK_CHECK(ground("bank", check_banks()));
     DAYMARK_CHECK(ground("key", choose_key()));
@@ -130,7 +130,7 @@ class QuoteJudge {
     return any ? ok() : fail(errc::quote_sha1_bank, field::tpm_quote);
   }
 
-  /// Values of SHA-1 prove nothing, also where they were quoted beside others.
+  /// SHA-1 values prove nothing, even if they were quoted with other banks.
   [[nodiscard]] bool counts(std::uint16_t hash) const {
     return hash != tpm_alg::sha1 || options_.exceptions.sha1;
   }
@@ -148,7 +148,7 @@ class QuoteJudge {
     return ground("freshness", same ? ok() : fail(errc::quote_nonce, field::requester_nonce));
   }
 
-  /// The asker's key, the enrolled one, or for want of both the one that came along.
+  /// Uses the caller's key or the enrolled one, and otherwise the key that came with the statement.
   Result<void> choose_key() {
     std::optional<TpmKey> own;
     if (!evidence_.key.empty()) {
@@ -164,7 +164,7 @@ class QuoteJudge {
       DAYMARK_TRY(key_, TpmKey::parse(shown.content().attestation));
       endorsement_ = shown.content().certificate;
       certificate_ = shown.certificate();
-      tell("key named by", shown.content().challenger);
+      add_fact("key named by", shown.content().challenger);
     } else if (options_.key) {
       DAYMARK_TRY(key_, TpmKey::parse(*options_.key));
     }
@@ -173,10 +173,10 @@ class QuoteJudge {
     if (named_ && own && !key_->same_key(*own)) return fail(errc::ak_other, field::tpm_key);
     if (!key_) key_ = own;
     if (!key_) return fail(errc::ak_missing, field::tpm_key);
-    // The asker may have named the bare key, and the statement have brought its public area.
+    // The caller may have given the bare key, while the statement has its public area.
     if (key_->area().empty() && own) key_ = own;
-    tell("key", key_->kind());
-    if (!key_->name().empty()) tell("key's name", to_hex(key_->name()));
+    add_fact("key", key_->kind());
+    if (!key_->name().empty()) add_fact("key's name", to_hex(key_->name()));
     return ok();
   }
 
@@ -221,14 +221,14 @@ class QuoteJudge {
     return ok();
   }
 
-  /// Nothing refutes the quote, and yet the asker does not get the answer.
+  /// Records a check that is undecided, without refuting the quote.
   void leave_open(std::string_view question, Error reason) {
     skip(question, Finding::unknown);
-    tell(question, std::string(sentence(reason.code, Language::english)));
+    add_fact(question, std::string(sentence(reason.code, Language::english)));
     if (!open_) open_ = reason;
   }
 
-  /// What a log leads to, PCR by PCR.
+  /// The PCR values that a log produces.
   struct LogTrail {
     std::size_t led = 0;
     std::string unexplained;
@@ -246,9 +246,9 @@ class QuoteJudge {
       DAYMARK_TRY(const PcrValues replayed, replay_event_log(log, bank.hash));
       DAYMARK_CHECK(follow(bank, replayed, trail));
     }
-    tell("event log",
-         fmt::format("{} events reproduce {} quoted PCRs{}{}", log.events.size(), trail.led,
-                     trail.unexplained.empty() ? "" : "; no event for ", trail.unexplained));
+    add_fact("event log",
+             fmt::format("{} events reproduce {} quoted PCRs{}{}", log.events.size(), trail.led,
+                         trail.unexplained.empty() ? "" : "; no event for ", trail.unexplained));
     return ok();
   }
 
@@ -266,7 +266,8 @@ class QuoteJudge {
     return ok();
   }
 
-  /// What can't be read takes nothing from the quote; but an issuer who was asked for is not shown.
+  /// An unreadable certificate does not refute the quote, but leaves a requested issuer check
+  /// undecided.
   void read_endorsement() {
     const auto read = read_ek_certificate(*options_.endorsement);
     if (read) {
@@ -277,22 +278,23 @@ class QuoteJudge {
       leave_open("endorsement", read.error());
     } else {
       skip("endorsement", Finding::unknown);
-      tell("endorsement", std::string(sentence(read.error().code, Language::english)));
+      add_fact("endorsement", std::string(sentence(read.error().code, Language::english)));
     }
   }
 
   Result<void> judge_issuer() {
     if (!certificate_ && options_.endorsement) read_endorsement();
     if (!certificate_) {
-      tell("TPM", options_.endorsement ? "maker unknown: the endorsement certificate can't be read"
-                                       : "maker unknown: no endorsement certificate was given");
+      add_fact("TPM", options_.endorsement
+                          ? "maker unknown: the endorsement certificate can't be read"
+                          : "maker unknown: no endorsement certificate was given");
       skip("issuer");
       return ok();
     }
-    tell("TPM", name_of_tpm(*certificate_));
+    add_fact("TPM", name_of_tpm(*certificate_));
     if (is_software_tpm(*certificate_)) {
-      tell("software TPM",
-           "whoever runs it can make it sign anything, so it is no evidence of hardware");
+      add_fact("software TPM",
+               "whoever runs it can make it sign anything, so it is no evidence of hardware");
     }
     if (options_.authorities.empty()) {
       skip("issuer");
@@ -344,27 +346,27 @@ class QuoteJudge {
     return found->second == value ? ok() : fail(errc::pcr_reference_mismatch, field::tpm_pcr, pcr);
   }
 
-  void tell_statement() {
-    tell("statement", std::string(name_of(attest_.kind)));
-    tell("nonce", to_hex(attest_.extra));
-    tell("clock", fmt::format("{} ms{}", attest_.clock, attest_.safe ? "" : ", not safe"));
-    tell("resets", fmt::format("{}", attest_.resets));
-    tell("restarts", fmt::format("{}", attest_.restarts));
-    tell("firmware", fmt::format("{:016x}", attest_.firmware));
+  void add_statement_facts() {
+    add_fact("statement", std::string(name_of(attest_.kind)));
+    add_fact("nonce", to_hex(attest_.extra));
+    add_fact("clock", fmt::format("{} ms{}", attest_.clock, attest_.safe ? "" : ", not safe"));
+    add_fact("resets", fmt::format("{}", attest_.resets));
+    add_fact("restarts", fmt::format("{}", attest_.restarts));
+    add_fact("firmware", fmt::format("{:016x}", attest_.firmware));
     if (quote() != nullptr) tell_banks();
     if (const auto* const nv = std::get_if<TpmsNvCertify>(&attest_.info)) {
-      tell("NV index", to_hex(nv->index_name));
-      tell("NV contents", fmt::format("{} at offset {}", to_hex(nv->contents), nv->offset));
+      add_fact("NV index", to_hex(nv->index_name));
+      add_fact("NV contents", fmt::format("{} at offset {}", to_hex(nv->contents), nv->offset));
       if (nv->contents.size() == 8) {
-        tell("NV counter",
-             fmt::format("{}", get_big_endian<std::uint64_t>(nv->contents.first<8>())));
+        add_fact("NV counter",
+                 fmt::format("{}", get_big_endian<std::uint64_t>(nv->contents.first<8>())));
       }
     }
     if (const auto* const object = std::get_if<TpmsCertify>(&attest_.info)) {
-      tell("certified object", to_hex(object->name));
+      add_fact("certified object", to_hex(object->name));
     }
     if (const auto* const object = std::get_if<TpmsCreation>(&attest_.info)) {
-      tell("created object", to_hex(object->name));
+      add_fact("created object", to_hex(object->name));
     }
   }
 
@@ -372,8 +374,8 @@ class QuoteJudge {
     for (const PcrSelection& bank : quote()->banks) {
       const std::string_view name = tpm_hash_name(bank.hash);
       if (bank.mask != 0) {
-        tell("PCRs",
-             fmt::format("{} {}", name.empty() ? "unknown hash" : name, pcr_list(bank.mask)));
+        add_fact("PCRs",
+                 fmt::format("{} {}", name.empty() ? "unknown hash" : name, pcr_list(bank.mask)));
       }
     }
   }
@@ -389,9 +391,10 @@ class QuoteJudge {
       out_.reason = *open_;
     }
     out_.genuine = {named_ && !open_ ? Finding::held : Finding::unknown, out_.reason};
-    tell("worth",
-         bound ? "L2: stated by a host with this TPM; which program made the statement is not shown"
-               : "L1: stated by whoever holds this key");
+    add_fact(
+        "worth",
+        bound ? "L2: stated by a host with this TPM; which program made the statement is not shown"
+              : "L1: stated by whoever holds this key");
   }
 
   const TpmQuoteEvidence& evidence_;
@@ -401,8 +404,7 @@ class QuoteJudge {
   std::optional<TpmKey> key_;
   std::uint16_t hash_ = 0;
   bool named_ = false;
-  /// Not where a bare key was named: a public area that came with the statement is the sender's
-  /// word.
+  /// False if the caller gave a bare key, because a public area from the sender is untrusted.
   bool attributes_known_ = false;
   std::optional<Error> open_;  ///< the first question that stayed open
   std::vector<Byte> endorsement_;

@@ -1,8 +1,8 @@
 // Judges statements of TPMs of other hosts: quotes over PCRs, certified NV contents, certified
 // objects. No state.
 //
-// "Genuine" means: the key that the asker named signed this, and it signs nothing but what its TPM
-// made. "Known" compares the quoted PCRs with the asker's reference values. What the TPM is comes
+// "Genuine" means: the key that the caller named signed this, and it signs nothing but what its TPM
+// made. "Known" compares the quoted PCRs with the caller's reference values. What the TPM is comes
 // from its endorsement certificate; without one nobody says whether it is hardware.
 #pragma once
 
@@ -23,7 +23,7 @@ namespace daymark::evidence {
 /// PCR values by TPM_ALG_ID of their bank.
 using PcrBanks = std::map<std::uint16_t, PcrValues>;
 
-/// A statement with what came along with it. Empty where something did not.
+/// A statement and the data that came with it. Missing parts are empty.
 struct TpmQuoteEvidence {
   std::vector<Byte> attest;     ///< TPMS_ATTEST
   std::vector<Byte> signature;  ///< any form of TpmKey::verify
@@ -34,40 +34,40 @@ struct TpmQuoteEvidence {
   bool has_log = false;
 };
 
-/// What is never taken in a verdict, allowed to compare foreign vectors.
+/// Relaxations for comparing with third-party test vectors. Real verdicts never use them.
 struct TpmQuoteExceptions {
   bool sha1 = false;
   bool empty_nonce = false;
 };
 
 struct TpmQuoteOptions {
-  /// The challenge that the asker drew; without it freshness is not judged.
+  /// The challenge that the caller drew; without it freshness is not judged.
   std::optional<std::vector<Byte>> nonce;
-  /// The attestation key that the asker trusts, any form of TpmKey::parse.
+  /// The attestation key that the caller trusts, any form of TpmKey::parse.
   std::optional<std::vector<Byte>> key;
   /// A maker's signed enrolment in its place (tpm_binding.h), which also shows the TPM.
   std::optional<std::vector<Byte>> enrolment;
   crypto::PublicKey maker;
-  /// Or the transcript of an activation by a challenger whom the asker trusts (tpm_activation.h).
+  /// Or the transcript of an activation by a challenger whom the caller trusts (tpm_activation.h).
   std::optional<std::vector<Byte>> activation;
   crypto::PublicKey challenger;
   /// The endorsement certificate of the TPM, DER, where no enrolment names it. Nothing but the
-  /// asker's own activation of a credential links it to the key.
+  /// caller's own activation of a credential links it to the key.
   std::optional<std::vector<Byte>> endorsement;
   /// Authorities for endorsement certificates, PEM; without it the issuer is not judged.
   std::string authorities;
   /// Reference values of PCRs; without it nothing is known.
   std::optional<PcrBanks> reference;
-  /// What the asker allows; without it, or where it says nothing of TPMs, that is not judged.
+  /// The caller's policy. It is not checked if it is null or has no TPM clauses.
   const EvidencePolicy* policy = nullptr;
   UnixMillis as_of;
   TpmQuoteExceptions exceptions;
 };
 
-/// Kind "tpm-quote". L2 where the asker's key held and its attributes are known; L1 where a key
-/// signed of which they are not, or that nobody named (then `undecided`); L0 before. A log that is
-/// empty, and an endorsement certificate that can't be read though its issuer was asked for, leave
-/// a quote that holds `undecided` at its level.
+/// Returns a verdict of kind "tpm-quote". It is L2 if the caller's key signed and its attributes
+/// are known. It is L1 if they are unknown, or if the caller gave no key (which is `undecided`),
+/// and otherwise L0. A valid quote keeps its level but is `undecided` if the log is empty, or if an
+/// issuer check was requested and the endorsement certificate is unreadable.
 [[nodiscard]] EvidenceVerdict verify_tpm_quote(const TpmQuoteEvidence& evidence,
                                                const TpmQuoteOptions& options);
 

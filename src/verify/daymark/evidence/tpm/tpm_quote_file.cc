@@ -40,7 +40,7 @@ Result<PcrBanks> hex_values(const json& list, ByteView attest) {
     values.push_back(*std::move(bytes));
   }
   auto out = number_pcr_values(values, attest);
-  // A statement that doesn't parse is refused by its verifier, by name.
+  // If the statement is malformed, its verifier reports the specific error.
   return out ? std::move(out) : Result<PcrBanks>(PcrBanks{});
 }
 

@@ -40,7 +40,8 @@ Result<TpmAttest> AttestationKey::open(const TpmSigned& statement, ByteView nonc
                           ecdsa_sequence(signature.r, signature.s))) {
     return fail(errc::tpm_signature);
   }
-  // Primary under the endorsement hierarchy: nothing else of the TPM could vouch under this name.
+  // The signer must be a primary key in the endorsement hierarchy. No other key has this qualified
+  // name.
   if (!equal(attest.signer, endorsed_name(parsed_.name))) return fail(errc::tpm_statement);
   if (!equal(attest.extra, nonce)) return fail(errc::tpm_nonce);
   return attest;

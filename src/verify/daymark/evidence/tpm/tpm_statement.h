@@ -21,8 +21,8 @@ struct QuotedPcrs {
   std::uint32_t resets = 0;    ///< since the TPM was last cleared
 };
 
-/// The key of a TPM's statements, of the one kind that is taken. That such a key is in a TPM is
-/// shown by credential activation (tpm_credential.h), not by its public area.
+/// An attestation key of the one supported kind. Its public area does not show that it is in a TPM;
+/// credential activation does (tpm_credential.h).
 class AttestationKey {
  public:
   /// Errors: those of parse_attestation_public; errc::tpm_key_kind for a point off the curve.

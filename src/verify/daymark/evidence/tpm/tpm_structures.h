@@ -2,7 +2,7 @@
 // SHA-256, endorsement keys of RSA 2048 by the TCG template L-1, quotes over one bank of SHA-256,
 // counters.
 //
-// Checks what tpm_public.h and tpm_attest.h read; nothing parsed is to be believed before it is
+// Checks what tpm_public.h and tpm_attest.h read; nothing parsed may be trusted until it is
 // verified (tpm_statement.h). Views point into the input.
 #pragma once
 
@@ -14,7 +14,7 @@
 
 namespace daymark::evidence {
 
-/// Longest public area, statement and signature that are looked at.
+/// Longest public area, statement and signature that are accepted.
 inline constexpr std::size_t tpm_public_max = 512;
 inline constexpr std::size_t tpm_attest_max = 1024;
 inline constexpr std::size_t tpm_signature_max = 128;
@@ -70,7 +70,7 @@ struct TpmCounterInfo {
 
 struct TpmAttest {
   ByteView signer;  ///< qualified name of the key
-  ByteView extra;   ///< the asker's nonce
+  ByteView extra;   ///< the caller's nonce
   std::uint64_t clock = 0;
   std::uint32_t resets = 0;
   std::uint32_t restarts = 0;
@@ -100,7 +100,8 @@ struct TpmSignature {
 /// TPMA_NV of that counter before it is first advanced.
 inline constexpr std::uint32_t counter_attributes = 0x02060014;
 
-/// Name of a primary key as statements state their signer: under the endorsement hierarchy.
+/// Returns the qualified name of a primary key in the endorsement hierarchy, which statements give
+/// as their signer.
 [[nodiscard]] TpmName endorsed_name(const TpmName& name);
 
 }  // namespace daymark::evidence

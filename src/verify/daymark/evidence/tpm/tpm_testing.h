@@ -1,5 +1,5 @@
-// A TPM of our own making, for the tests: keys, public areas, statements and logs that no vector
-// shows.
+// A simulated TPM for tests, which makes keys, public areas, statements and logs that no test
+// vector covers.
 #pragma once
 
 #include <string_view>

@@ -13,7 +13,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-/// Puts one question after another and remembers what became of each.
+/// Runs the checks in order, and records the result of each.
 class TpmJudge {
  public:
   explicit TpmJudge(const TpmJudgeOptions& options) : options_(options) {
@@ -58,7 +58,7 @@ class TpmJudge {
     return ok();
   }
 
-  /// No TPM is known for this chip: the chip's own signature is all that can hold.
+  /// Without an enrolled TPM, only the GPU's own signature can be verified.
   Result<void> judge_alone(ByteView encoded) {
     DAYMARK_TRY(const TpmAttested attested, ground("form", parse_tpm_attested(encoded)));
     out_.grounds.push_back({"enrolment", Finding::absent});

@@ -1,5 +1,4 @@
-// The verdict on an attestation that came with a TPM's statements: the level that it earns, and on
-// what grounds.
+// Verifies an attestation that comes with TPM statements, and decides its assurance level.
 #pragma once
 
 #include <optional>
@@ -13,12 +12,12 @@
 namespace daymark::evidence {
 
 struct TpmJudgeOptions {
-  /// The signed enrolment and whose signature counts; without it no TPM is known for the chip.
+  /// The signed enrolment, and the maker's key. Without an enrolment, the GPU has no known TPM.
   std::optional<std::vector<Byte>> enrolment;
   crypto::PublicKey maker;
   /// The chip asked about, where it is known beforehand.
   std::optional<crypto::PublicKey> chip;
-  /// The nonce that the asker gave to the chip; without it freshness is not judged.
+  /// The nonce that the caller gave to the chip; without it freshness is not judged.
   std::optional<std::vector<Byte>> nonce;
   /// Authorities for endorsement certificates, PEM; without it the issuer is not judged.
   std::string authorities;
@@ -33,7 +32,7 @@ struct TpmVerdict {
   /// chip's own signature holds; L0 before.
   Level level = Level::declared;
   UnixMillis as_of;
-  /// What was asked, in that order, up to the first question that failed.
+  /// The checks in order, up to the first that failed.
   std::vector<Ground> grounds;
   std::optional<EkCertificate> certificate;
   bool software = false;  ///< the certificate is one of a software TPM
