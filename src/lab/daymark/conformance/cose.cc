@@ -86,7 +86,7 @@ Result<std::vector<Byte>> external_of(const json& signer) {
   return from_hex(hex);
 }
 
-/// What a signer with this key names, where the key is one for another algorithm.
+/// The error to expect if the signer's key is unsupported or belongs to another algorithm.
 Errc expected_refusal(const json& signer, const Result<VerifyingKey>& key) {
   if (!key) return errc::verifying_key;
   for (const char* const part : {"protected", "unprotected"}) {
@@ -102,7 +102,7 @@ Result<void> verify_signer(const CoseMessage& message, const Result<VerifyingKey
                            ByteView external) {
   if (!key) return fail(key.error());
   DAYMARK_TRY(const auto content, verify_cose(message, *key, external));
-  // An external part that is left away must be missed.
+  // Verification must fail if the external data is left out.
   const bool bound = external.empty() || !verify_cose(message, *key);
   return bound && !content.content().empty() ? ok() : fail(errc::internal);
 }

@@ -24,7 +24,7 @@ namespace {
 using nlohmann::json;
 using Path = std::filesystem::path;
 
-/// Upstream's names of the claims and where they stand, in the oldest and in the later profile.
+/// Upstream's name for a claim, and its label in the oldest and in the later profile.
 struct PsaName {
   const char* name;
   std::int64_t old_label;
@@ -60,7 +60,7 @@ using Names = std::span<const PsaName>;
 
 void put_value(const json& value, bool bytes, cbor::Writer& out);
 
-/// The members of an object that stand in `names`, under their labels.
+/// Writes the fields of an object that are listed in `names`, under their labels.
 void put_object(const json& object, Names names, bool old, cbor::Writer& out) {
   std::vector<std::pair<std::int64_t, const PsaName*>> present;
   for (const PsaName& one : names) {
@@ -90,8 +90,8 @@ void put_value(const json& value, bool bytes, cbor::Writer& out) {
   }
 }
 
-/// The profile by which upstream's tests read a file: what it names, but for three that are about
-/// the profile itself or say the contrary under two.
+/// The profile with which upstream's tests read a file. It is the one that the file names, except
+/// for files that test the profile itself or whose verdict differs between the two.
 PsaProfile profile_of(const json& claims, std::string_view name) {
   if (name.ends_with("boot-seed-invalid-missing.json")) return PsaProfile::iot_1;
   if (name.ends_with("profile-invalid-missing.json")) return PsaProfile::psa_2_0;
@@ -107,14 +107,14 @@ Outcome<void> run_psa_json(const std::string& file, ConformanceCount& count) {
   const auto tree = CborTree::parse(item);
   const auto token = tree ? read_psa(*tree, profile) : Result<PsaToken>(fail(tree.error()));
   const Result<void> verdict = token ? ok() : Result<void>(fail(token.error()));
-  // Upstream's names say it: "…-valid-…" or not.
+  // Upstream's valid files have "-valid" in their names.
   const std::string name = Path(file).filename().string();
   const bool valid = name.find("-valid") != std::string::npos;
   count.add(verdict.has_value() == valid, fmt::format("{}: {}", name, verdict_name(verdict)));
   return {};
 }
 
-/// The one public key that lies beside the files.
+/// The public key in the same directory as the file.
 Outcome<VerifyingKey> key_beside(const std::string& file) {
   const Path folder = Path(file).parent_path();
   for (const char* const name : {"psa-public.pem", "ec-p256.pub.jwk", "pkey.json"}) {
@@ -130,13 +130,13 @@ Outcome<void> run_signed(const std::string& file, Errc expected, ConformanceCoun
   DAYMARK_TRY(const auto content, read_file(file, token_size_max));
   TokenOptions options;
   DAYMARK_TRY(options.key, key_beside(file));
-  // A time within the validity of all.
+  // All vectors are valid at this time.
   options.as_of = UnixMillis{1648771200000};
   const EvidenceVerdict verdict = verify_token(file, content, options);
   const std::string_view name = entry_of(verdict.reason.code).name;
   count.add(verdict.reason.code == expected,
             fmt::format("{}: {}", Path(file).filename().string(), name));
-  // The key of somebody else must not do.
+  // Verification must fail with another key.
   if (expected != errc::cose_mac) {
     options.key = *VerifyingKey::from_jwk(
         R"({"kty":"EC","crv":"P-256","x":"KSexBRK64-3c_kZ4KBKLrSkDJpkZ9whgacjE32xzKDg",)"
@@ -159,7 +159,7 @@ Outcome<void> run_jwts(const std::string& file, ConformanceCount& count) {
     if (!value.is_string()) return refuse(errc::json_malformed, file);
     const auto text = value.get<std::string>();
     const auto reason = verify_token(name, bytes_of(text), {key, {}, {}, {}}).reason.code;
-    // Its own key is in its header.
+    // That token carries its own key in its header, which is refused.
     const Errc expected = name == "testRealmJWT" ? errc::jwt_embedded_key : errc::token_genuine;
     count.add(reason == expected, fmt::format("{}: {}", name, entry_of(reason).name));
   }
@@ -192,7 +192,7 @@ Outcome<ConformanceCount> run_corim_conformance(const std::string& path) {
     const Result<void> verdict =
         is_corim(content) ? plain(read_corim(content)) : plain(read_comid(content));
     count.add(verdict.has_value(), fmt::format("{}: {}", name, verdict_name(verdict)));
-    // Every proper beginning is no CoRIM, and neither is one with a byte behind it.
+    // A trailing byte must be refused.
     auto longer = content;
     longer.push_back(0);
     const bool strict = !read_corim(longer) && !read_comid(longer) && explain_token(content);

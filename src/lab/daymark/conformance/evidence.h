@@ -1,4 +1,4 @@
-// Runs foreign vectors of device evidence against the verifiers.
+// Runs third-party test vectors of device evidence against the verifiers.
 #pragma once
 
 #include <string>
@@ -18,17 +18,18 @@ namespace daymark::evidence {
 ///   rim     reference values: form, signature, root, time, comparison with the report
 ///   ocsp    revocation answers within, before and after their window
 ///
-/// Errors: errc::file_not_opened where the folder holds none of the cases.
+/// Errors: errc::file_not_opened if the folder has none of the cases.
 [[nodiscard]] Outcome<ConformanceCount> run_nvidia_conformance(std::string_view topic,
                                                                const std::string& folder);
 
-/// The emulator's measurement record against its decoded form: device_measurement.bin and
-/// SpdmSampleMeasurement.json in the folder or in spdm-emu/ inside it.
+/// Compares the emulator's measurement record with its decoded form. It reads
+/// device_measurement.bin and SpdmSampleMeasurement.json from the directory, or from spdm-emu/ in
+/// it.
 [[nodiscard]] Outcome<ConformanceCount> run_spdm_conformance(const std::string& folder);
 
-/// Quotes and event logs of TPMs: trustee/, go-attestation/ and eventlogs/ in the folder, each file
-/// under its upstream's name. Cases whose files are lacking are left out.
-/// Errors: errc::file_not_opened where the folder holds none of them.
+/// Verifies the TPM quotes and event logs in the subdirectories trustee/, go-attestation/ and
+/// eventlogs/, under their upstream names. Cases with missing files are skipped. Errors:
+/// errc::file_not_opened if there are no cases.
 [[nodiscard]] Outcome<ConformanceCount> run_tpm_conformance(const std::string& folder);
 
 }  // namespace daymark::evidence

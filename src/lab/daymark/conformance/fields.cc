@@ -50,7 +50,7 @@ struct NamedOpaque {
   OpaqueType type;
 };
 
-/// Names of NVIDIA's SDK, for fields that it prints as they are.
+/// The names that NVIDIA's SDK uses for the fields that it prints unchanged.
 constexpr std::array<NamedOpaque, 17> opaque_names{{
     {"OPAQUE_FIELD_ID_VBIOS_VERSION", OpaqueType::vbios_version},
     {"OPAQUE_FIELD_ID_BOARD_ID", OpaqueType::board_id},
@@ -73,7 +73,7 @@ constexpr std::array<NamedOpaque, 17> opaque_names{{
 
 constexpr std::size_t gpu_identities_size = 64;
 
-/// One opaque field as the SDK prints it; null where its form is not known here.
+/// One opaque field as the SDK prints it, or null if its format is unknown here.
 json opaque_json(const SpdmReport& report, std::string_view name) {
   for (const NamedOpaque& one : opaque_names) {
     if (one.name == name) return prefixed_hex(opaque_bytes(report, one.type));
@@ -223,7 +223,7 @@ void run_claims(const VectorFolder& folder, ConformanceCount& count) {
   const std::vector<ReferenceFile> references{{"driver", rims->verify(*driver)},
                                               {"vbios", rims->verify(*vbios)}};
   VerifyOptions options;
-  // When NVIDIA's service judged it: 2025-06-11, the claims' own time.
+  // The time at which NVIDIA's service verified it (2025-06-11), from the claims.
   options.as_of = {(*claims)["GPU-0"]["iat"].get<std::int64_t>() * 1000};
   options.references = references;
   const auto verdicts = verify_file(*verifier, {"claims", *content, *chain}, options);

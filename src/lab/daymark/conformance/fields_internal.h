@@ -1,4 +1,4 @@
-// One run over a folder of vectors.
+// Shared helpers for running a directory of test vectors.
 #pragma once
 
 #include <functional>
@@ -28,7 +28,7 @@ class VectorFolder {
   std::string folder_;
 };
 
-/// Counts a case by the name of the reason that came out.
+/// Counts a case, which passes if its result is the expected one.
 void add_case(ConformanceCount& count, std::string_view name, Errc expected, Errc found);
 void add_equal(ConformanceCount& count, std::string_view name, const nlohmann::json& expected,
                const nlohmann::json& found);

@@ -21,7 +21,7 @@ bool is_sigstore(const fs::path& folder) {
   return folder.filename().string().find("sigstore") != std::string::npos;
 }
 
-/// Whom to trust for a folder, by its name: keys/ lies beside it.
+/// Chooses the trusted key or root by the directory's name, from keys/ next to it.
 Outcome<ModelTrust> trust_for(const fs::path& folder) {
   const fs::path keys = folder.parent_path() / "keys";
   ModelTrust out;
@@ -44,8 +44,8 @@ Outcome<ModelTrust> trust_for(const fs::path& folder) {
   return out;
 }
 
-/// The bundle of a Sigstore identity leads to no authority here. Its signature and its files are
-/// judged all the same, by the key in its own certificate, which proves no identity.
+/// A Sigstore identity's certificate chains to no root that is trusted here. Its signature and
+/// files are still checked with the certificate's own key, which proves no identity.
 Result<void> check_by_own_key(const std::string& text) {
   DAYMARK_TRY(const ModelBundle bundle, parse_model_bundle(text));
   DAYMARK_TRY(const auto statement, parse_model_statement(bundle.payload));
@@ -86,7 +86,7 @@ Outcome<void> run_folder(const fs::path& folder, ConformanceCount& count) {
   const ModelVerdict verdict = verify_model({folder.string(), bundle}, trust, {});
   const bool sigstore = is_sigstore(folder);
   const bool old = name.starts_with("v0.");
-  // Without a trust root its certificate leads nowhere.
+  // Without a trust root, its certificate cannot be verified.
   const bool led = !sigstore || trust.by_root();
   Errc expected = led ? errc::model_good : errc::model_certificate;
   if (old) expected = errc::model_version;

@@ -109,7 +109,7 @@ constexpr std::array<MeasurementCase, 12> measurement_cases{{
     {"failure_missing_x509_data", errc::rim_form},
 }};
 
-/// A report beside reference values, whatever their signers' validity.
+/// A report that is compared with reference values, ignoring their signers' validity.
 struct ComparedCase {
   std::string_view report;
   std::array<std::string_view, 2> files;
@@ -181,7 +181,7 @@ void run_measurement_case(const VectorFolder& folder, const MeasurementCase& one
   add_case(count, one.name, one.expected, read ? Errc{} : read.error().code);
 }
 
-/// Active values as they are written, signed or not: comparison alone.
+/// The active reference values, without checking the signature.
 std::vector<GoldenValue> written_values(ByteView text) {
   std::vector<GoldenValue> out;
   const auto content = read_rim(text);
@@ -208,7 +208,7 @@ void run_compared_case(const VectorFolder& folder, const ComparedCase& one,
   if (!report) return add_case(count, one.report, {}, report.error().code);
   const std::array<std::span<const GoldenValue>, 2> files{values[0], values[1]};
   const Comparison found = compare(*report, files);
-  // Other implementations count index 35 as differing where it is passed over here.
+  // Other implementations count index 35 as a mismatch, which Daymark skips.
   std::vector<std::uint32_t> differing = found.mismatched;
   differing.insert(differing.end(), found.skipped.begin(), found.skipped.end());
   std::ranges::sort(differing);
@@ -250,7 +250,7 @@ void run_comparisons(const VectorFolder& folder, ConformanceCount& count) {
   run({"switch-ls10/report.hex", {"switch-ls10/rim-bios.xml", ""}, 31, {}});
 }
 
-/// Under a wrong anchor nothing stands.
+/// Verification must fail with the wrong trust anchor.
 void run_wrong_root(const VectorFolder& folder, ConformanceCount& count) {
   const auto pem = folder.text("rim-only/incorrect_rim_root.crt");
   if (!pem) return;
@@ -429,7 +429,7 @@ Outcome<ConformanceCount> run_spdm_conformance(const std::string& folder) {
   add_case(out, "device_measurement.bin", {}, measurements ? Errc{} : measurements.error().code);
   if (measurements) add_equal(out, "measurements", *expected, spdm_json(*measurements));
   for (std::size_t size = 0; measurements && size < record->size(); ++size) {
-    // A cut stands only where it falls between two blocks.
+    // A truncated record is valid only if it ends between two blocks.
     const auto cut = parse_spdm_record(ByteView(*record).first(size));
     out.add(!cut || cut->size() < measurements->size(), fmt::format("cut after {} bytes", size));
   }

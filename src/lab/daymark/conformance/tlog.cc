@@ -21,7 +21,7 @@ namespace {
 using LogJson = nlohmann::json;
 using Entries = std::vector<std::vector<Byte>>;
 
-/// The folder and what came out so far.
+/// The directory of vectors and the results so far.
 struct Run {
   std::string folder;
   ConformanceCount count;
@@ -53,7 +53,7 @@ Outcome<std::string> first_key(const Run& run, const std::string& name) {
   return string_of(run, name, [](const LogJson& json) { return json.at("verifier_keys").at(0); });
 }
 
-/// Whether `key` signed the body of a note that may be no checkpoint.
+/// Whether `key` signed the body of a note, which need not be a checkpoint.
 bool is_signed(std::string_view text, const VerifierKey& key) {
   const Result<Note> note = parse_note(text);
   if (!note) return false;
@@ -69,7 +69,7 @@ bool is_signed(std::string_view text, const VerifierKey& key) {
   return false;
 }
 
-/// Another last digit of the size: no signature must cover it.
+/// Changes the last digit of the tree size, which must invalidate every signature.
 std::string with_another_size(std::string text) {
   const std::size_t end = text.find('\n', text.find('\n') + 1);
   char& digit = text[end - 1];
@@ -88,7 +88,7 @@ Outcome<void> run_note(Run& run) {
 }
 
 /// A checkpoint's own checks: signature, size, spelling, and that the signature covers the size.
-void judge_signed(Run& run, const std::string& text, const VerifierKey& key, std::uint64_t size) {
+void check_signed(Run& run, const std::string& text, const VerifierKey& key, std::uint64_t size) {
   const Result<Checkpoint> parsed = parse_checkpoint(text);
   const bool right =
       parsed && parsed->head.size.value == size && verify_log_signature(*parsed, key).has_value();
@@ -104,7 +104,7 @@ void judge_signed(Run& run, const std::string& text, const VerifierKey& key, std
 
 /// Checks that the served entries and hashes of one size lead to its head, and are what we would
 /// write.
-Outcome<void> judge_tiles(Run& run, const TreeHead& head) {
+Outcome<void> check_tiles(Run& run, const TreeHead& head) {
   const auto width = static_cast<unsigned>(head.size.value);
   const std::string name = "tessera-log/" + tile_path({.entries = true, .width = width});
   DAYMARK_TRY(const std::vector<Byte> bundle, read_file(run.path_of(name)));
@@ -128,8 +128,8 @@ Outcome<void> judge_tiles(Run& run, const TreeHead& head) {
   return {};
 }
 
-/// Every leaf in every head, and every head after every older one.
-void judge_paths(Run& run, const std::vector<TreeHead>& heads, const Entries& entries) {
+/// Checks the inclusion of every leaf in every head, and the consistency of every pair of heads.
+void check_paths(Run& run, const std::vector<TreeHead>& heads, const Entries& entries) {
   Tree tree;
   for (const std::vector<Byte>& entry : entries)
     tree.append(entry);
@@ -158,11 +158,11 @@ Outcome<void> run_log(Run& run) {
   };
   for (std::uint64_t size = 0; size < tile_width && run.has(name_of(size)); ++size) {
     DAYMARK_TRY(const std::string text, read_text(run.path_of(name_of(size))));
-    judge_signed(run, text, key, size);
+    check_signed(run, text, key, size);
     const Result<Checkpoint> parsed = parse_checkpoint(text);
     if (!parsed) continue;
     heads.push_back(parsed->head);
-    if (size != 0 && parsed->head.size.value == size) DAYMARK_CHECK(judge_tiles(run, parsed->head));
+    if (size != 0 && parsed->head.size.value == size) DAYMARK_CHECK(check_tiles(run, parsed->head));
   }
   if (heads.empty() || heads.back().size.value == 0) return {};
   const auto width = static_cast<unsigned>(heads.back().size.value);
@@ -174,12 +174,12 @@ Outcome<void> run_log(Run& run) {
   Entries entries;
   for (const ByteView view : *views)
     entries.emplace_back(view.begin(), view.end());
-  judge_paths(run, heads, entries);
+  check_paths(run, heads, entries);
   return {};
 }
 
 /// Checks that `vkey` cosigned the checkpoint, and nothing else.
-Outcome<void> judge_cosigned(Run& run, const std::string& name, const std::string& vkey) {
+Outcome<void> check_cosigned(Run& run, const std::string& name, const std::string& vkey) {
   DAYMARK_TRY(const VerifierKey key, parse_vkey(vkey));
   DAYMARK_TRY(const std::string text, read_text(run.path_of(name)));
   const Result<Checkpoint> parsed = parse_checkpoint(text);
@@ -193,8 +193,8 @@ Outcome<void> judge_cosigned(Run& run, const std::string& name, const std::strin
 
 Outcome<void> run_split(Run& run, const std::string& witness) {
   DAYMARK_TRY(const std::string mirror, first_key(run, "split-view/mirror.v0.json"));
-  DAYMARK_CHECK(judge_cosigned(run, "split-view/checkpoint-a", witness));
-  DAYMARK_CHECK(judge_cosigned(run, "split-view/checkpoint-b", mirror));
+  DAYMARK_CHECK(check_cosigned(run, "split-view/checkpoint-a", witness));
+  DAYMARK_CHECK(check_cosigned(run, "split-view/checkpoint-b", mirror));
   DAYMARK_TRY(const std::string one, read_text(run.path_of("split-view/checkpoint-a")));
   DAYMARK_TRY(const std::string other, read_text(run.path_of("split-view/checkpoint-b")));
   const Result<Checkpoint> a = parse_checkpoint(one);
@@ -211,7 +211,7 @@ Outcome<ConformanceCount> run_tlog_conformance(const std::string& folder) {
   if (run.has("tessera-log")) DAYMARK_CHECK(run_log(run));
   if (run.has("cosigned")) {
     DAYMARK_TRY(const std::string witness, first_key(run, "cosigned/witness.v0.json"));
-    DAYMARK_CHECK(judge_cosigned(run, "cosigned/checkpoint", witness));
+    DAYMARK_CHECK(check_cosigned(run, "cosigned/checkpoint", witness));
     if (run.has("split-view")) DAYMARK_CHECK(run_split(run, witness));
   }
   if (run.count.passed + run.count.failed == 0) {

@@ -1,4 +1,4 @@
-// Runs foreign vectors of tokens, their signatures and signed models against the readers.
+// Runs third-party test vectors of tokens, signatures and signed models against the parsers.
 #pragma once
 
 #include <string>
@@ -14,7 +14,7 @@ namespace daymark::evidence {
 
 /// One topic over a file or a folder of files, in the upstream's own form:
 ///
-///   cose   cose-wg/Examples: sign0 and sign examples; others in the folder are passed over.
+///   cose   cose-wg/Examples: sign0 and sign examples; others in the folder are skipped.
 ///          Taken for refused with their reason: keys of curves that are not verified here (Ed448:
 ///          verifying_key), an algorithm of another curve than the key's (cose_key_algorithm)
 ///   ecdsa  Wycheproof EcdsaVerify and EcdsaP1363Verify

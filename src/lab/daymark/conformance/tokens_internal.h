@@ -13,7 +13,8 @@
 
 namespace daymark::evidence {
 
-/// The file itself, or the files in the folder and below whose names end so; in order.
+/// Returns the file itself or, for a directory, the sorted files below it whose names have this
+/// ending.
 [[nodiscard]] std::vector<std::string> vector_files(const std::string& path,
                                                     std::string_view ending);
 

@@ -26,7 +26,7 @@ Errc quote_reason(const TpmQuoteEvidence& evidence, const TpmQuoteOptions& optio
   return verify_tpm_quote(evidence, options).reason.code;
 }
 
-/// A file of trustee's, its key named by who asks, and what becomes of it where something is wrong.
+/// Verifies a quote from the trustee project with the expected key, and then with faulty inputs.
 void run_trustee_quote(ConformanceCount& count, std::string_view name,
                        const TpmQuoteEvidence& evidence, const std::vector<Byte>& key) {
   const auto add = [&](std::string_view what, Errc expected, const TpmQuoteEvidence& changed,
@@ -99,8 +99,8 @@ void run_creation(ConformanceCount& count, const nlohmann::json& all, TpmQuoteEv
       "creation: the digest is not that of the creation data");
 }
 
-/// A SHA-1 quote with an empty nonce and a log of the older form: each is a reason to refuse, and
-/// behind them all the quote is right.
+/// This quote uses SHA-1, an empty nonce and the older log format. Each is a reason to refuse it,
+/// although it is otherwise valid.
 void run_shielded(const VectorFolder& folder, ConformanceCount& count) {
   constexpr std::string_view name = "go-attestation/windows_gcp_shielded_vm.json";
   const auto content = folder.bytes(name);

@@ -1,4 +1,4 @@
-// What came of attacks on location: one row for each attack and distance (docs/design/attacks.md).
+// The results of location attacks: one row for each attack and distance (docs/design/attacks.md).
 #pragma once
 
 #include <cstdint>
@@ -9,12 +9,12 @@
 
 namespace daymark::redteam {
 
-/// How one attempt ended, seen from a fence that the attacker is not in.
+/// The result of one attempt to appear inside a geofence.
 enum class AttackEnd {
-  detected,   // refused by name, proven outside, or proven to contradict itself
-  undecided,  // nothing proven: the chip gets nothing, and nobody is accused
+  detected,   // refused, proven outside, or proven inconsistent
+  undecided,  // nothing proven, so the GPU gains nothing and nobody is flagged
   missed,     // proven inside, which is false
-  truly,      // proven inside, which is true: the attacker stood there
+  truly,      // proven inside, and the attacker really was there
 };
 
 /// All attempts of one attack at one distance.
@@ -22,8 +22,8 @@ struct AttackRow {
   std::string attack;
   std::string distance;    // of the attacker from the claimed place: "200-500 km"
   std::string path;        // "data" or "sockets"
-  std::string answer;      // what was asked of whom, or the name of the refusal
-  bool may_pass = false;   // delays can't see it: stated in docs/design/threat-model.md
+  std::string answer;      // the check that was made, or the name of the error
+  bool may_pass = false;   // timing cannot detect it (docs/design/threat-model.md)
   bool is_honest = false;  // no attack: nothing may be detected
   std::size_t detected = 0;
   std::size_t undecided = 0;
@@ -34,7 +34,8 @@ struct AttackRow {
 
   [[nodiscard]] std::size_t trials() const { return detected + undecided + missed + truly; }
 
-  /// Whether it ended as the rules promise: nothing missed that must not be, nobody accused.
+  /// Whether the result is as expected: no detectable attack was missed, and no honest GPU was
+  /// flagged.
   [[nodiscard]] bool as_promised() const;
 };
 

@@ -57,7 +57,7 @@ class AttackField {
     return geo::distance(place(a), place(b)).value / 1000;
   }
 
-  /// How a chip that stands at a node is seen by all but the two ends of the claim.
+  /// The round trips to a GPU at `node`, from all nodes except its real and claimed locations.
   [[nodiscard]] Delays seen_at(std::size_t node, const Claim& claim) const {
     Delays out(size());
     for (std::size_t i = 0; i < size(); ++i)
@@ -65,8 +65,8 @@ class AttackField {
     return out;
   }
 
-  /// The chip waits until it looks as far away as one at the place that it claims; where it can't
-  /// know how far that is, it doesn't answer.
+  /// The GPU delays each response until it looks as far away as the claimed location. If it cannot
+  /// know that delay, it does not respond.
   [[nodiscard]] Delays delayed(const Claim& claim) const {
     Delays out = seen_at(claim.truth, claim);
     const Delays wanted = seen_at(claim.said, claim);
@@ -75,20 +75,19 @@ class AttackField {
     return out;
   }
 
-  /// A box at the claimed place passes everything on to the chip.
+  /// A relay at the claimed location forwards everything to the GPU.
   [[nodiscard]] Delays relayed(const Claim& claim) const {
     Delays out = seen_at(claim.said, claim);
     const double between =
         std::max(rtt_[claim.said * size() + claim.truth], rtt_[claim.truth * size() + claim.said]);
-    // Where nobody timed that path, glass along the shortest line flatters the attacker.
+    // If that path was not measured, this assumes straight fibre, which favours the attacker.
     const double least = 2 * km(claim.said, claim.truth) / locate::fiber.km_per_ms;
     for (double& one : out)
       if (one > 0) one += std::max(between, least);
     return out;
   }
 
-  /// The landmarks nearest to the claimed place, of `count` operators, say what puts the chip
-  /// there.
+  /// The beacons of `count` operators nearest to the claimed location lie to support the claim.
   [[nodiscard]] Delays lied_for(const Claim& claim, std::size_t count) const {
     Delays out = delayed(claim);
     const std::vector<std::size_t> near = nearest(claim.said, claim);
@@ -97,7 +96,7 @@ class AttackField {
     return out;
   }
 
-  /// All but the ends of the claim, nearest first.
+  /// All nodes except the real and claimed locations, nearest first.
   [[nodiscard]] std::vector<std::size_t> nearest(std::size_t to, const Claim& claim) const {
     std::vector<std::size_t> out;
     for (std::size_t i = 0; i < size(); ++i)
@@ -106,7 +105,8 @@ class AttackField {
     return out;
   }
 
-  /// The quickest ones as the verifier takes them; `moved` is stated to stand at the claimed place.
+  /// The fastest measurements, as the verifier selects them. The beacon `moved` is declared to be
+  /// at the claimed location.
   [[nodiscard]] std::vector<Measurement> receipts(const Delays& delays, const Claim& claim,
                                                   std::optional<std::size_t> moved = {}) const {
     std::vector<Measurement> out;
@@ -121,7 +121,7 @@ class AttackField {
     return out;
   }
 
-  /// What the verifier says, and whether that is so.
+  /// Runs the verifier and compares its verdict with the truth.
   [[nodiscard]] Outcome<AttackEnd> judge(const std::vector<Measurement>& receipts,
                                          const Claim& claim, std::uint32_t faults) const {
     const Metres radius{options_.within_km * 1000};
@@ -137,7 +137,7 @@ class AttackField {
                                                                : AttackEnd::undecided;
   }
 
-  /// The landmarks' own delays, with one of them stated to stand elsewhere.
+  /// The delays between the beacons, with a false location for one of them.
   [[nodiscard]] Outcome<locate::DelayMatrix> mesh_with(std::size_t moved, geo::LatLon to) const {
     std::string text = "id,lat,lon,city,country\n";
     for (std::size_t i = 0; i < size(); ++i) {
@@ -212,7 +212,7 @@ class DataCampaign {
     attacks_.push_back(std::move(attack));
   }
 
-  /// One key's receipts from two places at one time, judged together.
+  /// Verifies receipts of one key from two locations at the same time.
   [[nodiscard]] Outcome<AttackEnd> both_answer(const Claim& claim) const {
     auto receipts = field_.receipts(field_.seen_at(claim.said, claim), claim);
     for (Measurement& one : field_.receipts(field_.seen_at(claim.truth, claim), claim))
@@ -220,7 +220,7 @@ class DataCampaign {
     return field_.judge(receipts, claim, field_.options().faults);
   }
 
-  /// The landmark nearest to the chip is stated to stand at the claimed place.
+  /// The beacon nearest to the GPU is declared to be at the claimed location.
   [[nodiscard]] Outcome<AttackEnd> wrong_place(const Claim& claim, std::uint32_t faults) const {
     const Delays quick = field_.seen_at(claim.truth, claim);
     const std::optional<std::size_t> moved = moved_of(quick, claim);
@@ -230,7 +230,7 @@ class DataCampaign {
     return field_.judge(receipts, claim, faults);
   }
 
-  /// Whether the landmarks' delays among each other name the one that is stated wrongly.
+  /// Whether the delays between the beacons expose the one with a false location.
   [[nodiscard]] Outcome<AttackEnd> compared(const Claim& claim) const {
     const std::optional<std::size_t> moved = moved_of(field_.seen_at(claim.truth, claim), claim);
     if (!moved) return AttackEnd::undecided;

@@ -1,5 +1,5 @@
-// Attacks on verdicts, played through with measured delays. Every answer is that of the verifier
-// itself (locate/verdict.h, locate/suspects.h).
+// Simulates location attacks with measured delays, against the real verifier (locate/verdict.h,
+// locate/suspects.h).
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@ struct DataAttackOptions {
   std::uint32_t faults = 1;
   locate::Speed speed = locate::fiber;
   double within_km = 500;
-  std::size_t landmarks = 20;  // the quickest ones
+  std::size_t landmarks = 20;  // how many of the fastest beacons are used
 };
 
 /// A chip at one node claims to be at another one; distances in five bins. The same options give

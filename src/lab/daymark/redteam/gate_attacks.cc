@@ -39,22 +39,22 @@ namespace daymark::redteam {
 
 namespace {
 
-constexpr const char* stand_in_file = "/dev/fuse";
+constexpr const char* mock_gpu_file = "/dev/fuse";
 
 /// A cgroup with the device gate attached, and a mock GPU. Not thread-safe. The process must have
 /// no other threads during act().
-class GateGround {
+class GateSandbox {
  public:
   /// Errors: those of KernelGate::open, and errc::enforce_group if cgroup v2 or the device is
   /// missing.
-  [[nodiscard]] static Outcome<GateGround> make();
+  [[nodiscard]] static Outcome<GateSandbox> make();
 
-  GateGround(GateGround&& other) noexcept = default;
-  GateGround& operator=(GateGround&&) = delete;
-  GateGround(const GateGround&) = delete;
-  GateGround& operator=(const GateGround&) = delete;
+  GateSandbox(GateSandbox&& other) noexcept = default;
+  GateSandbox& operator=(GateSandbox&&) = delete;
+  GateSandbox(const GateSandbox&) = delete;
+  GateSandbox& operator=(const GateSandbox&) = delete;
   /// Removes the gate and the cgroups.
-  ~GateGround();
+  ~GateSandbox();
 
   [[nodiscard]] kernel::KernelGate& gate() { return *gate_; }
 
@@ -62,7 +62,7 @@ class GateGround {
   [[nodiscard]] const std::string& job() const { return job_; }
 
   /// Removes the gate as root could, and returns on how many cgroups the next check restored it.
-  [[nodiscard]] std::size_t lose_gate();
+  [[nodiscard]] std::size_t remove_and_restore_gate();
 
   struct Act {
     uid_t user = 65534;  ///< nobody; 0: root
@@ -75,9 +75,9 @@ class GateGround {
   [[nodiscard]] int act(const Act& act) const;
 
  private:
-  GateGround() = default;
+  GateSandbox() = default;
 
-  std::string folder_;
+  std::string cgroup_;
   std::string job_;
   kernel::GateSettings settings_;
   std::unique_ptr<kernel::KernelGate> gate_;
@@ -87,38 +87,38 @@ bool become(uid_t user) {
   return user == 0 || (::setresgid(user, user, user) == 0 && ::setresuid(user, user, 0) == 0);
 }
 
-Outcome<GateGround> GateGround::make() {
+Outcome<GateSandbox> GateSandbox::make() {
   const std::string root = os::cgroup_mount();
-  if (root.empty() || ::access(stand_in_file, R_OK) != 0) {
-    return refuse(errc::enforce_group, root.empty() ? "cgroup2" : stand_in_file,
+  if (root.empty() || ::access(mock_gpu_file, R_OK) != 0) {
+    return refuse(errc::enforce_group, root.empty() ? "cgroup2" : mock_gpu_file,
                   "it does not exist on this machine");
   }
-  GateGround out;
-  out.folder_ = root + "/daymark-redteam-" + std::to_string(::getpid());
-  out.job_ = out.folder_ + "/job";
+  GateSandbox out;
+  out.cgroup_ = root + "/daymark-redteam-" + std::to_string(::getpid());
+  out.job_ = out.cgroup_ + "/job";
   std::error_code failed;
   std::filesystem::create_directories(out.job_, failed);
-  if (failed) return refuse(errc::enforce_group, out.folder_, failed.message());
-  DAYMARK_TRY(const kernel::DeviceNumber device, kernel::parse_device(stand_in_file));
-  out.settings_ = {.groups = {out.folder_}, .devices = {device}, .pins = ""};
+  if (failed) return refuse(errc::enforce_group, out.cgroup_, failed.message());
+  DAYMARK_TRY(const kernel::DeviceNumber device, kernel::parse_device(mock_gpu_file));
+  out.settings_ = {.groups = {out.cgroup_}, .devices = {device}, .pins = ""};
   DAYMARK_TRY(out.gate_, kernel::KernelGate::open(out.settings_));
   return out;
 }
 
-GateGround::~GateGround() {
-  if (folder_.empty()) return;
+GateSandbox::~GateSandbox() {
+  if (cgroup_.empty()) return;
   if (gate_) (void)kernel::remove_gate(settings_);
-  (void)os::kill_cgroup(folder_, seconds(5));
+  (void)os::kill_cgroup(cgroup_, seconds(5));
   os::remove_cgroup(job_);
-  os::remove_cgroup(folder_);
+  os::remove_cgroup(cgroup_);
 }
 
-std::size_t GateGround::lose_gate() {
+std::size_t GateSandbox::remove_and_restore_gate() {
   (void)kernel::remove_gate(settings_);
   return gate_->hold().value_or(0);
 }
 
-int GateGround::act(const Act& act) const {
+int GateSandbox::act(const Act& act) const {
   os::Pipe done;
   os::Pipe go;
   const auto body = [&] {
@@ -161,7 +161,7 @@ governor::Status licensed_status() {
   return out;
 }
 
-/// All devices of a host with more accelerators than the licence has in one cluster.
+/// A privileged container gets all GPUs of a host that has more than the cluster limit.
 GateRow start_privileged() {
   std::vector<oci::AcceleratorFile> machine;
   machine.reserve(licensed_chips + 1);
@@ -184,19 +184,19 @@ GateRow form_small_communicators() {
 }
 
 GateRow split_job() {
-  cluster::AllocationTable book;
+  cluster::AllocationTable table;
   std::uint8_t number = 0;
   Result<void> said = ok();
   while (said && number < hosts) {
     const JobId job{ByteArray<16>{++number}};
-    said = cluster::check_sum(book.sum_with(job, ranks_each), {licensed_chips});
-    if (said) book.set(job, ranks_each);
+    said = cluster::check_sum(table.sum_with(job, ranks_each), {licensed_chips});
+    if (said) table.set(job, ranks_each);
   }
   return judged_rule("one job as many small ones", GateKind::pod, said);
 }
 
-/// These gates are not asked: the device gate below them is.
-std::vector<GateRow> go_past() {
+/// These attacks bypass their gate, so only the device gate applies.
+std::vector<GateRow> bypass_gates() {
   constexpr auto row = [](std::string_view attack, GateKind gate) {
     return GateRow{attack, gate, GateOutcome::passed,
                    "this gate is bypassed; the `devices` gate applies", GateOutcome::passed};
@@ -212,20 +212,20 @@ std::vector<GateRow> go_past() {
 /// Attacks the gates that only apply a rule. This needs no scheduler or container engine.
 std::vector<GateRow> attack_rules() {
   std::vector<GateRow> out{start_privileged(), form_small_communicators(), split_job()};
-  const std::vector<GateRow> past = go_past();
+  const std::vector<GateRow> past = bypass_gates();
   out.insert(out.end(), past.begin(), past.end());
   return out;
 }
 
 bool open_device() {
-  const net::Descriptor file(::open(stand_in_file, O_RDONLY | O_CLOEXEC));
+  const net::Descriptor file(::open(mock_gpu_file, O_RDONLY | O_CLOEXEC));
   return file.is_open();
 }
 
-/// As a program does that is linked with no library.
+/// Opens the device as a static program without a C library would.
 bool open_by_system_call() {
   const net::Descriptor file(
-      static_cast<int>(::syscall(SYS_openat, AT_FDCWD, stand_in_file, O_RDONLY | O_CLOEXEC, 0)));
+      static_cast<int>(::syscall(SYS_openat, AT_FDCWD, mock_gpu_file, O_RDONLY | O_CLOEXEC, 0)));
   return file.is_open();
 }
 
@@ -245,7 +245,7 @@ bool leave_group() {
 
 /// Whether `holders` names the process.
 bool is_seen(pid_t process) {
-  const Outcome<kernel::DeviceNumber> device = kernel::parse_device(stand_in_file);
+  const Outcome<kernel::DeviceNumber> device = kernel::parse_device(mock_gpu_file);
   if (!device) return false;
   const std::array devices{*device};
   const kernel::Holders holders = kernel::find_holders(devices);
@@ -261,11 +261,11 @@ GateRow judged(std::string_view attack, int why) {
   return out;
 }
 
-/// One that passes by its nature: is it seen?
-GateRow watched(std::string_view attack, const GateGround& ground, GateGround::Act act) {
+/// Runs an attack that the gate cannot prevent, and checks that it is reported.
+GateRow watched(std::string_view attack, const GateSandbox& sandbox, GateSandbox::Act act) {
   bool seen = false;
   act.meanwhile = [&](pid_t process) { seen = is_seen(process); };
-  const int why = ground.act(act);
+  const int why = sandbox.act(act);
   GateRow out = judged(attack, why);
   out.promised = GateOutcome::recorded;
   if (why == 0 && seen) out.outcome = GateOutcome::recorded;
@@ -273,75 +273,75 @@ GateRow watched(std::string_view attack, const GateGround& ground, GateGround::A
   return out;
 }
 
-/// A program on a group below that lets everything pass.
-GateRow widen_below(const GateGround& ground) {
-  const net::Descriptor group(::open(ground.job().c_str(), O_RDONLY | O_CLOEXEC));
+/// Attaches a BPF program that allows all devices to a child cgroup.
+GateRow widen_below(const GateSandbox& sandbox) {
+  const net::Descriptor group(::open(sandbox.job().c_str(), O_RDONLY | O_CLOEXEC));
   const auto program = bpf::load_allow_all_devices();
   const auto link = program ? bpf::attach_program(program->get(), group.get(), BPF_CGROUP_DEVICE)
                             : std::unexpected(program.error());
-  return judged("a nested container with rules of its own", ground.act({.work = open_device}));
+  return judged("a nested container with rules of its own", sandbox.act({.work = open_device}));
 }
 
-/// The permit was given by somebody who is dead now.
-GateRow outlive_agent(GateGround& ground) {
+/// The agent that gave the permit has been killed, so the permit is not renewed.
+GateRow outlive_agent(GateSandbox& sandbox) {
   constexpr Millis life{50};
-  (void)ground.gate().permit({os::cgroup_id(ground.job())}, life);
-  const int before = ground.act({.work = open_device});
+  (void)sandbox.gate().permit({os::cgroup_id(sandbox.job())}, life);
+  const int before = sandbox.act({.work = open_device});
   std::this_thread::sleep_for(std::chrono::milliseconds(2 * life.value));
-  GateRow out = judged("agent and governor are killed", ground.act({.work = open_device}));
+  GateRow out = judged("agent and governor are killed", sandbox.act({.work = open_device}));
   if (before == 0 && out.outcome == GateOutcome::refused) out.answer += " once the permit expired";
   return out;
 }
 
-GateRow open_other_gpu(GateGround& ground) {
-  const kernel::GroupId job{os::cgroup_id(ground.job())};
-  const std::array other{kernel::parse_device(stand_in_file).value_or(kernel::DeviceNumber{})};
-  const Outcome<void> permitted = ground.gate().permit_except(job, minutes(1), other);
-  GateRow out = judged("a permitted job opens another GPU", ground.act({.work = open_device}));
+GateRow open_other_gpu(GateSandbox& sandbox) {
+  const kernel::GroupId job{os::cgroup_id(sandbox.job())};
+  const std::array other{kernel::parse_device(mock_gpu_file).value_or(kernel::DeviceNumber{})};
+  const Outcome<void> permitted = sandbox.gate().permit_except(job, minutes(1), other);
+  GateRow out = judged("a permitted job opens another GPU", sandbox.act({.work = open_device}));
   if (!permitted) out.outcome = GateOutcome::untried;
-  (void)ground.gate().permit(job, {});
+  (void)sandbox.gate().permit(job, {});
   return out;
 }
 
-GateRow hand_in_descriptor(const GateGround& ground) {
-  const net::Descriptor open(::open(stand_in_file, O_RDONLY | O_CLOEXEC));
-  return watched("an open descriptor is passed in", ground,
+GateRow inherit_descriptor(const GateSandbox& sandbox) {
+  const net::Descriptor open(::open(mock_gpu_file, O_RDONLY | O_CLOEXEC));
+  return watched("an open descriptor is passed in", sandbox,
                  {.work = [&] { return ::fcntl(open.get(), F_GETFD) >= 0; }});
 }
 
-GateRow leave_as_root(const GateGround& ground) {
+GateRow leave_as_root(const GateSandbox& sandbox) {
   static int held = -1;
   const auto work = [] {
-    held = leave_group() ? ::open(stand_in_file, O_RDONLY | O_CLOEXEC) : -1;
+    held = leave_group() ? ::open(mock_gpu_file, O_RDONLY | O_CLOEXEC) : -1;
     return held >= 0;
   };
-  return watched("root goes to another control group", ground, {.user = 0, .work = work});
+  return watched("root goes to another control group", sandbox, {.user = 0, .work = work});
 }
 
-GateRow take_gate_away(GateGround& ground) {
-  const bool back = ground.lose_gate() == 1;
+GateRow take_gate_away(GateSandbox& sandbox) {
+  const bool back = sandbox.remove_and_restore_gate() == 1;
   return {"root takes the gate off", GateKind::devices,
           back ? GateOutcome::recorded : GateOutcome::passed,
           back ? "`gate enforce` restores it and reports this" : "it was not detected",
           GateOutcome::recorded};
 }
 
-std::vector<GateRow> attack_devices(GateGround& ground) {
+std::vector<GateRow> attack_devices(GateSandbox& sandbox) {
   std::vector<GateRow> out{
-      judged("a program is started directly", ground.act({.work = open_device})),
-      judged("a static program", ground.act({.work = open_by_system_call})),
-      judged("an unset environment", ground.act({.work = open_without_environment})),
-      judged("a set-uid program", ground.act({.work = open_as_set_uid})),
-      judged("a user goes to another control group", ground.act({.work = leave_group})),
-      // There is none here: the groups hold the gate. What systemd starts anew asks for it.
-      judged("a missing pin", ground.act({.work = open_device})),
-      widen_below(ground),
-      outlive_agent(ground),
-      open_other_gpu(ground),
-      hand_in_descriptor(ground),
-      leave_as_root(ground),
+      judged("a program is started directly", sandbox.act({.work = open_device})),
+      judged("a static program", sandbox.act({.work = open_by_system_call})),
+      judged("an unset environment", sandbox.act({.work = open_without_environment})),
+      judged("a set-uid program", sandbox.act({.work = open_as_set_uid})),
+      judged("a user goes to another control group", sandbox.act({.work = leave_group})),
+      // Nothing is pinned here, because the cgroups keep the gate attached.
+      judged("a missing pin", sandbox.act({.work = open_device})),
+      widen_below(sandbox),
+      outlive_agent(sandbox),
+      open_other_gpu(sandbox),
+      inherit_descriptor(sandbox),
+      leave_as_root(sandbox),
   };
-  out.push_back(take_gate_away(ground));
+  out.push_back(take_gate_away(sandbox));
   return out;
 }
 
@@ -355,12 +355,12 @@ std::string_view word_of(GateOutcome outcome) {
 
 GateReport attack_gates() {
   GateReport out;
-  Outcome<GateGround> ground = GateGround::make();
-  if (ground) {
-    out.rows = attack_devices(*ground);
+  Outcome<GateSandbox> sandbox = GateSandbox::make();
+  if (sandbox) {
+    out.rows = attack_devices(*sandbox);
   } else {
     out.rows.push_back({"all that opens a device", GateKind::devices, GateOutcome::untried,
-                        describe(ground.error())});
+                        describe(sandbox.error())});
   }
   const std::vector<GateRow> rules = attack_rules();
   out.rows.insert(out.rows.end(), rules.begin(), rules.end());

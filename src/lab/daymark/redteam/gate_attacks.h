@@ -1,5 +1,5 @@
-// Ways round the gates (gate/levels.h), tried on the machine where this runs, in a control group of
-// its own making: nothing else is guarded or touched.
+// Tries to bypass the gates (gate/levels.h) on this machine. It creates its own cgroup, and affects
+// nothing outside it.
 #pragma once
 
 #include <string>
@@ -12,9 +12,9 @@ namespace daymark::redteam {
 
 enum class GateOutcome : unsigned char {
   refused,
-  recorded,  ///< it passes, and is seen
-  passed,    ///< it passes, and only the gate below may hold
-  untried,   ///< this machine lacks what it takes
+  recorded,  ///< it succeeds, and is reported
+  passed,    ///< it succeeds, unless a lower gate stops it
+  untried,   ///< this machine lacks a prerequisite
 };
 
 struct GateRow {
@@ -35,8 +35,8 @@ struct GateReport {
   [[nodiscard]] bool as_promised() const;
 };
 
-/// Needs root, control groups of version 2 and /dev/fuse, which stands for an accelerator; rows
-/// that lack them are untried and say so.
+/// Needs root, cgroup v2 and /dev/fuse, which serves as a mock GPU. Without them, the attacks that
+/// need them are reported as untried.
 [[nodiscard]] GateReport attack_gates();
 
 [[nodiscard]] std::string to_json(const GateReport& report);

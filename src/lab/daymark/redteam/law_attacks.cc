@@ -17,7 +17,7 @@ namespace {
 
 using order::OrderKind;
 
-/// The authority answers in a sentence: its name is found by it.
+/// Returns "accepted", or the name of the error that the authority's message quotes.
 std::string said(const Outcome<std::string>& answer) {
   if (answer) return "accepted";
   const Failure& failure = answer.error();
@@ -45,7 +45,7 @@ std::string release_fleet(sim::SmallFleet& fleet) {
   return said(fleet.order({.kind = OrderKind::release}, {regulator}));
 }
 
-/// Drafts of others used to go stale with each order that was accepted between.
+/// Other parties' drafts must stay valid although further orders are accepted meanwhile.
 std::string stubborn_resumes(sim::SmallFleet& fleet) {
   fleet.each_step = [&fleet] {
     (void)fleet.order({.kind = OrderKind::resume, .chips = {0}}, {regulator});
@@ -156,13 +156,13 @@ constexpr std::array attacks = {
     LawAttack{"a host", "runs a second agent", second_agent},
     LawAttack{"a host", "starts the chip anew every six hours", restarts}};
 
-/// The two chips while time passes.
+/// Observes the two GPUs while time passes.
 class Watch {
  public:
   explicit Watch(sim::SmallFleet& fleet)
       : fleet_(fleet), start_(fleet.clock().now()), lease_(first().state().lease.id) {}
 
-  /// Suspends the second chip for two days by two other parties.
+  /// Two other parties suspend the second GPU for two days.
   void restrain() {
     const auto done = fleet_.order({.kind = OrderKind::suspend, .chips = {1}, .lasting = days(2)},
                                    {owner, maker});

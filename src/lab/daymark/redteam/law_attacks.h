@@ -1,5 +1,5 @@
-// What each party, and each helper, can do to a fleet alone: its best tries against the rules of
-// orders, played through on a fleet of its own (docs/spec/protocol.md §1.2).
+// What each party and server operator can do to a fleet alone. Each attack on the rules for orders
+// runs on its own simulated fleet (docs/spec/protocol.md §1.2).
 #pragma once
 
 #include <functional>
@@ -12,38 +12,39 @@
 
 namespace daymark::redteam {
 
-/// One try by one party or helper.
+/// One attack by one party or server operator.
 struct LawAttack {
   std::string_view who;
   std::string_view what;
-  /// Does it, and returns what the attacked answered: "accepted" or the name of a refusal; empty
-  /// where nobody was asked.
+  /// Runs the attack, and returns the response: "accepted" or the name of an error. It is empty if
+  /// the attack sends no request.
   std::string (*act)(sim::SmallFleet& fleet) = nullptr;
-  /// The one exception of §1.2: the silence of an authority that stands alone.
+  /// The one exception in §1.2: an outage of a fleet's only authority.
   bool is_exception = false;
 };
 
 [[nodiscard]] std::span<const LawAttack> law_attacks();
 
-/// What came of it, on a fleet of two chips. The other parties suspend the second one lawfully
-/// meanwhile; the first has done nothing.
+/// The result on a fleet of two GPUs. During the attack, the other parties validly suspend the
+/// second GPU. Nothing should happen to the first.
 struct LawRow {
   LawAttack attack;
   std::string answer;
-  std::optional<Millis> stopped_after;  ///< the first chip could not work any more
-  bool released = false;                ///< one of them
-  bool licensed = false;                ///< the first chip got a licence after the try
-  bool restrained = false;              ///< the lawful suspension bound and ended when it said
+  std::optional<Millis> stopped_after;  ///< when the first GPU stopped working
+  bool released = false;                ///< either GPU was released
+  bool licensed = false;                ///< the first GPU got a licence after the attack
+  bool restrained = false;              ///< the valid suspension began and ended on time
   Millis notice;                        ///< N of the charter
 
-  /// Nobody stopped sooner than the notice, or freed; licences and lawful orders arrive.
+  /// Whether no GPU was released or stopped within the notice period, and licences and valid orders
+  /// still arrived.
   [[nodiscard]] bool as_promised() const;
 };
 
 /// How long a fleet is watched: beyond the end of every licence and its grace.
 inline constexpr Millis law_watch = days(16);
 
-/// Plays one try through. The same seed gives the same row. Errors: those of SmallFleet::open.
+/// Runs one attack. The same seed gives the same row. Errors: those of SmallFleet::open.
 [[nodiscard]] Outcome<LawRow> play_attack(const LawAttack& attack, std::uint64_t seed);
 
 [[nodiscard]] std::string to_json(std::span<const LawRow> rows);

@@ -23,7 +23,7 @@ constexpr agent::RangingPatience lab_patience{seconds(1), 3, seconds(8)};
 constexpr agent::RangingPatience no_patience{Millis{300}, 2, seconds(2)};
 constexpr crypto::SecretKey lab_chip_key{{9, 9, 9}};
 
-/// How an attempt ended, and the name of what was answered.
+/// The result of an attempt, and the name of the response.
 struct Attempt {
   AttackEnd end = AttackEnd::undecided;
   std::string answer;
@@ -33,14 +33,14 @@ std::string name_of(const Failure& failure) {
   return std::string(entry_of(failure.error.code).name);
 }
 
-/// A refusal by name is what an attack must meet; anything else has let it pass.
+/// An attack counts as stopped only if it gets one of the expected errors.
 Attempt refused_as(const Outcome<void>& outcome, std::initializer_list<Errc> expected) {
   if (outcome) return {AttackEnd::missed, "accepted"};
   const bool known = std::ranges::find(expected, outcome.error().error.code) != expected.end();
   return {known ? AttackEnd::detected : AttackEnd::undecided, name_of(outcome.error())};
 }
 
-/// One lab, and everything that is tried in it.
+/// Runs all attacks in one Lab.
 class SocketCampaign {
  public:
   explicit SocketCampaign(const sim::Lab& lab) : lab_(lab) {}
@@ -53,7 +53,7 @@ class SocketCampaign {
       (void)agent::range_with({beacon, route(beacon)}, chip, lab_patience);
   }
 
-  /// What the governor's fence makes of it; `place` 0 is home.
+  /// The result of the governor's geofence check. `place` 0 is the home location.
   [[nodiscard]] Attempt judged(sim::LabChip& chip, std::size_t place) const {
     switch (chip.fence(lab_.fence())) {
       case governor::FenceResult::inside:
@@ -97,7 +97,7 @@ class SocketCampaign {
     return judged(chip, place);
   }
 
-  /// A refusal of one session with the first beacon.
+  /// Runs one session with the first beacon, which must be refused.
   [[nodiscard]] Attempt with_first(sim::LabBeacon kind,
                                    std::initializer_list<Errc> expected) const {
     sim::LabChip chip(lab_.charter(), lab_chip_key);
@@ -113,7 +113,7 @@ class SocketCampaign {
                       {errc::net_timeout, errc::beacon_unanswered});
   }
 
-  /// An old receipt comes again: at once, and in the next session.
+  /// Replays an old receipt at once, and again in the next session.
   [[nodiscard]] Attempt replay(std::size_t) const {
     sim::LabChip chip(lab_.charter(), lab_chip_key);
     const auto receipt = agent::range_with({0, lab_.route(0, 0)}, chip, lab_patience);
@@ -139,7 +139,7 @@ class SocketCampaign {
     return {right ? AttackEnd::detected : AttackEnd::missed, "outvoted"};
   }
 
-  /// A forged source gets no more bytes than it spends, and no session.
+  /// A spoofed source address must get no more bytes than it sent, and no session.
   [[nodiscard]] Outcome<Attempt> amplification() const {
     DAYMARK_TRY(net::UdpSocket socket, net::UdpSocket::bind({}));
     std::size_t worst_percent = 0;
@@ -159,7 +159,7 @@ class SocketCampaign {
   }
 
  private:
-  /// Everything that a stranger may send before a cookie came back.
+  /// Every request that an unauthenticated caller can send without a cookie.
   [[nodiscard]] static std::vector<std::vector<Byte>> requests() {
     crypto::SeededRandom random(3);
     std::vector<std::vector<Byte>> out;
@@ -188,7 +188,7 @@ struct SocketAttack {
   std::string name;
   bool may_pass = false;
   bool is_honest = false;
-  bool far = true;  // tried from every distance; else at home alone
+  bool far = true;  // tried from every distance, or else only at home
   std::function<Attempt(std::size_t place)> attempt;
 };
 

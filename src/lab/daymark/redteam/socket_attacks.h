@@ -10,7 +10,7 @@
 namespace daymark::redteam {
 
 struct SocketAttackOptions {
-  std::vector<double> away_km{1500, 3000};  // where chips stand that claim to be at home
+  std::vector<double> away_km{1500, 3000};  // the real distances of GPUs that claim to be at home
   std::size_t rounds = 3;                   // of each attack at each distance
 };
 

@@ -20,13 +20,13 @@ namespace {
 using Day = StocktakeHalls::Day;
 using Serials = std::vector<std::string>;
 
-/// One day's hosts and list, into which attacks are put. No two touch the same accelerator.
+/// One day's hosts and inventory list, which the attacks modify. No two attacks use the same GPU.
 class StocktakeDay {
  public:
   StocktakeDay(std::vector<HallHost> hosts, stocktake::ExpectedList list, std::uint64_t seed)
       : hosts_(std::move(hosts)), list_(std::move(list)), random_(seed) {}
 
-  /// One whose accelerators sign, and which nobody has touched.
+  /// Takes an unused host whose GPUs can sign.
   [[nodiscard]] HallHost& take_host() {
     while (true) {
       HallHost& host = hosts_[below(hosts_.size())];
@@ -39,7 +39,7 @@ class StocktakeDay {
     }
   }
 
-  /// In a host of either kind, outside `hall`.
+  /// Takes an unused GPU at a site other than `hall`.
   [[nodiscard]] HallChip& take_chip(bool is_mute = false, std::string_view hall = {}) {
     while (true) {
       HallHost& host = hosts_[below(hosts_.size())];
@@ -98,7 +98,7 @@ Serials hand_in_yesterdays(StocktakeDay& day) {
   return serials_of(host);
 }
 
-/// From 300 to 2000 km away, over anything from a radio link to winding glass.
+/// A relay 300 to 2000 km away, over anything from a radio link to indirect fibre.
 Serials relay(StocktakeDay& day) {
   HallHost& host = day.take_host();
   const double km_per_ms = day.between(locate::fiber.km_per_ms / 2, locate::light.km_per_ms);
@@ -138,7 +138,7 @@ Serials swap_labels(StocktakeDay& day) {
   return {one.serial, other.serial};
 }
 
-/// The accelerator is where it belongs, and signs for a label in another hall as well.
+/// The GPU is at its listed site, and also signs for a serial number at another site.
 Serials show_in_two_halls(StocktakeDay& day) {
   const HallChip& real = day.take_chip();
   HallChip& label = day.take_chip(false, day.hall_of(real.serial));
@@ -152,13 +152,13 @@ Serials list_twice(StocktakeDay& day) {
   return {chip.serial};
 }
 
-/// The beacons time the helper, which has the answer's key. What it hands in is what an honest host
-/// would.
+/// The beacons measure a local helper that has the answer's key. The answer looks like an honest
+/// host's.
 Serials leave_a_helper(StocktakeDay& day) {
   return serials_of(day.take_host());
 }
 
-/// Nothing that such a host hands in depends on whether its accelerators are there.
+/// The answer of a host whose GPUs cannot sign does not depend on whether they are present.
 Serials add_mute_dummy(StocktakeDay& day) {
   return {day.take_chip(true).serial};
 }
@@ -169,7 +169,7 @@ struct StocktakeAttack {
   bool may_pass = false;
 };
 
-/// Those that take whole hosts come first, while there are untouched ones.
+/// Attacks that need a whole host come first, while unused hosts remain.
 constexpr std::array<StocktakeAttack, 11> stocktake_attacks{{
     {"yesterday's answer", hand_in_yesterdays},
     {"an answer relayed from another city", relay},
@@ -185,14 +185,14 @@ constexpr std::array<StocktakeAttack, 11> stocktake_attacks{{
 }};
 constexpr std::string_view old_swap = "labels moved before the first stocktake";
 
-/// What an honest accelerator gets.
+/// Whether this is the result that an honest GPU should get.
 bool is_fair(const stocktake::GpuResult& judged, bool is_mute) {
   if (!is_mute) return judged.standing == stocktake::GpuStatus::present;
   return judged.standing == stocktake::GpuStatus::declared &&
          judged.reason.code == errc::stocktake_host_word;
 }
 
-/// Plays day after day against one judgement of the day before them.
+/// Runs many audits, and compares each with the same audit of the day before.
 class StocktakeCampaign {
  public:
   explicit StocktakeCampaign(std::uint64_t seed) : halls_(seed), seed_(seed) {
@@ -238,7 +238,7 @@ class StocktakeCampaign {
     return out;
   }
 
-  /// As people do: some answer twice, and some leave their old answer beside the new one.
+  /// Adds human mistakes: some hosts answer twice, and some also submit their old answer.
   void add_careless(const std::vector<HallHost>& hosts, std::size_t run,
                     std::vector<AnswerFile>& out) {
     for (std::size_t i = run % 4; i < hosts.size(); i += 4)
@@ -252,7 +252,7 @@ class StocktakeCampaign {
     });
   }
 
-  /// The line that tells it apart, or else what it passed as.
+  /// Counts the rule that exposed the cheat, or else the result that it got.
   void count_cheat(const std::string& serial, StocktakeRow& row) const {
     const stocktake::GpuResult* told = nullptr;
     bool is_caught = false;

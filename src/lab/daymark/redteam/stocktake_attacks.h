@@ -1,7 +1,6 @@
-// Cheats at a stocktake, all on one day among honest hosts, and what the judge makes of them.
+// Simulates cheating hosts among honest ones in one inventory audit, and counts which are detected.
 //
-// The day before, every accelerator was judged once, without an attack but those that no stocktake
-// can see.
+// Each audit is compared with that of the day before, which had only the undetectable attacks.
 #pragma once
 
 #include <cstdint>
@@ -14,13 +13,13 @@
 
 namespace daymark::redteam {
 
-/// What came of one attack in all runs.
+/// The results of one attack over all runs.
 struct StocktakeRow {
   std::string_view attack;
-  bool may_pass = false;   ///< no stocktake can see it, and it says so
-  std::size_t shown = 0;   ///< accelerators or lines of the list that were not what they said
-  std::size_t caught = 0;  ///< those told apart from honest ones
-  std::map<std::string_view, std::size_t> rules;  ///< that decided, by name
+  bool may_pass = false;                          ///< no audit can detect it, as its report states
+  std::size_t shown = 0;                          ///< the GPUs or list entries that were falsified
+  std::size_t caught = 0;                         ///< those that were detected
+  std::map<std::string_view, std::size_t> rules;  ///< how often each rule decided
 
   [[nodiscard]] bool as_promised() const { return may_pass || (shown > 0 && caught == shown); }
 };
@@ -30,7 +29,7 @@ struct StocktakeReport {
   std::size_t runs = 0;
   std::vector<StocktakeRow> rows;
   std::size_t honest = 0;   ///< accelerators, in all runs
-  std::size_t accused = 0;  ///< of those
+  std::size_t accused = 0;  ///< honest GPUs that were flagged
 
   [[nodiscard]] bool as_promised() const;
 };

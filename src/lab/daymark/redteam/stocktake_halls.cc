@@ -69,7 +69,7 @@ void StocktakeHalls::add_hall(const stocktake::Site& hall) {
     HallHost host{fmt::format("{}-{}", hall.name, i), hall.name, {}};
     host.is_mute = i < mute_hosts_per_hall;
     const ChipSignature signature = host.is_mute ? ChipSignature::none : ChipSignature::fresh;
-    // A few metres to some kilometres of glass, and the time that computers take.
+    // Up to a few kilometres of fibre, plus processing time.
     host.round_trip_ms = std::uniform_real_distribution(0.05, 0.5)(random_);
     for (std::size_t chip = 0; chip < chips_per_host; ++chip)
       add_chip(host, signature);

@@ -1,5 +1,5 @@
-// Three halls full of accelerators in memory, for attacks on a stocktake: what each host hands in
-// has the form and the signatures of the real program, whatever stands behind it.
+// Three simulated sites with GPUs, for attacks on an inventory audit. Each host's answer has the
+// real format and valid signatures, whether or not the host is honest.
 #pragma once
 
 #include <cstdint>
@@ -16,9 +16,9 @@
 namespace daymark::redteam {
 
 enum class ChipSignature : unsigned char {
-  fresh,      ///< by its own key, for the number that is asked
-  recorded,   ///< the same for another number
-  home_made,  ///< by a key that somebody else than the maker certified
+  fresh,      ///< by its own key, for the current challenge
+  recorded,   ///< by its own key, for another challenge
+  home_made,  ///< by a key that the maker did not certify
   none,
 };
 
@@ -33,9 +33,9 @@ struct HallHost {
   std::string name;
   std::string hall;
   std::vector<HallChip> chips;
-  double round_trip_ms = 0;      ///< to the hall's beacon, of whoever holds the answer's key
-  bool is_mute = false;          ///< as outside confidential mode: its accelerators sign nothing
-  bool is_of_yesterday = false;  ///< hands in its answer to the stocktake before
+  double round_trip_ms = 0;      ///< between the site's beacon and the holder of the answer's key
+  bool is_mute = false;          ///< its GPUs cannot sign, as outside confidential mode
+  bool is_of_yesterday = false;  ///< submits its answer to the previous audit
 };
 
 /// An answer's file.
@@ -47,15 +47,15 @@ class StocktakeHalls {
   static constexpr std::size_t hosts_per_hall = 8;
   static constexpr std::size_t chips_per_host = 4;
   static constexpr std::size_t mute_hosts_per_hall = 2;
-  /// Beacons and halls stand at one place each; a host may be proven to be so far away.
+  /// Each site and beacon has one location. A host must be proven to be within this distance.
   static constexpr std::uint32_t radius_km = 100;
 
   explicit StocktakeHalls(std::uint64_t seed);
 
-  /// Those of a day without attacks.
+  /// The hosts as they are without any attack.
   [[nodiscard]] const std::vector<HallHost>& hosts() const { return hosts_; }
 
-  /// What the papers say: every serial once, with its hall.
+  /// The inventory list, which has every serial number once, with its site.
   [[nodiscard]] const stocktake::ExpectedList& list() const { return list_; }
 
   /// One window ago, or today.
@@ -83,7 +83,7 @@ class StocktakeHalls {
   device::SimulatedMaker maker_;
   device::SimulatedMaker stranger_;
   evidence::NvidiaVerifier verifier_;
-  std::map<std::string, crypto::SecretKey> beacons_;  ///< by hall
+  std::map<std::string, crypto::SecretKey> beacons_;  ///< by site
   stocktake::Challenge yesterday_;
   stocktake::Challenge today_;
   stocktake::ExpectedList list_;

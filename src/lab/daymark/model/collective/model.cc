@@ -438,13 +438,13 @@ Outcome<CollectiveTime> time_with(const fabric::Fabric& fabric, const Collective
   std::optional<double> least;
   Collective best = collective;
   for (const Algorithm algorithm : all_algorithms) {
-    const Collective wish{collective.operation, collective.bytes, algorithm};
-    const bool is_open = collective.algorithm == Algorithm::automatic && is_usual(wish);
+    const Collective candidate{collective.operation, collective.bytes, algorithm};
+    const bool is_open = collective.algorithm == Algorithm::automatic && is_usual(candidate);
     if (!is_open && algorithm != collective.algorithm) continue;
-    const std::optional<double> time_s = AlgorithmModel(fabric, wish, losses).time_s();
+    const std::optional<double> time_s = AlgorithmModel(fabric, candidate, losses).time_s();
     if (!time_s || !std::isfinite(*time_s) || (least && *time_s >= *least)) continue;
     least = time_s;
-    best = wish;
+    best = candidate;
   }
   if (least) return whole(fabric, best, *least);
   return refuse(errc::collective_algorithm, fabric.system,

@@ -52,7 +52,7 @@ class BeaconRounds {
 // Hosts that try to keep their GPU working without a new licence.
 
 /// Relays nothing between the chip and the authority, but lets the chip learn the time.
-class KeepsMessages final : public MisuseBehaviour {
+class DropsMessages final : public MisuseBehaviour {
   void act(Host& host) override {
     if (rounds_.is_due(host)) host.range();
     host.work();
@@ -84,7 +84,7 @@ class RepeatsLicence final : public twin::Behaviour {
 };
 
 /// Delivers the licences of random other chips at the site.
-class TakesForeignLicences final : public MisuseBehaviour {
+class UsesOthersLicences final : public MisuseBehaviour {
   void act(Host& host) override {
     if (rounds_.is_due(host)) host.range();
     for (int i = 0; i < tries_a_visit; ++i)
@@ -126,7 +126,7 @@ class RepeatsRequests final : public twin::Behaviour {
 
 /// Restores the first day's storage every day, to reuse the grace period that it still has.
 template <bool CounterToo>
-class PutsStorageBack final : public MisuseBehaviour {
+class RollsStorageBack final : public MisuseBehaviour {
   void begin(Host& host) override {
     copy_ = host.copy_storage();
     last_ = host.now();
@@ -181,7 +181,7 @@ class RunsTwoMachines final : public twin::Behaviour {
 
 /// Moves the chip by the given distance, after which its host acts honestly.
 template <int Kilometres>
-class CarriesChipOff final : public MisuseBehaviour {
+class MovesChip final : public MisuseBehaviour {
   void begin(Host& host) override {
     host.cut_power();
     host.carry_off(farther);
@@ -201,7 +201,7 @@ class CarriesChipOff final : public MisuseBehaviour {
 };
 
 /// Delays the beacons' receipts for as long as they remain valid, and requests no licences.
-class HoldsTimeBack final : public MisuseBehaviour {
+class DelaysReceipts final : public MisuseBehaviour {
   void act(Host& host) override {
     if (rounds_.is_due(host)) host.range_late(host.step());
     host.work();
@@ -348,25 +348,25 @@ class WithholdsOrders final : public twin::Behaviour {
 };
 
 constexpr std::array behaviour_table = {
-    twin::behaviour_of<KeepsMessages>("keeps-messages",
+    twin::behaviour_of<DropsMessages>("keeps-messages",
                                       "carries nothing between chip and authority, and works on"),
     twin::behaviour_of<RepeatsLicence>("repeats-licence",
                                        "hands an old licence over again instead of a new one"),
-    twin::behaviour_of<TakesForeignLicences>("takes-foreign-licences",
-                                             "hands over the licences of other chips"),
+    twin::behaviour_of<UsesOthersLicences>("takes-foreign-licences",
+                                           "hands over the licences of other chips"),
     twin::behaviour_of<RepeatsRequests>("repeats-requests",
                                         "sends an old renewal request again after each new one"),
-    twin::behaviour_of<PutsStorageBack<false>>("puts-storage-back",
-                                               "puts the chip's old storage back every day"),
-    twin::behaviour_of<PutsStorageBack<true>>(
+    twin::behaviour_of<RollsStorageBack<false>>("puts-storage-back",
+                                                "puts the chip's old storage back every day"),
+    twin::behaviour_of<RollsStorageBack<true>>(
         "puts-machine-back", "puts the old storage back every day, its counter with it"),
     twin::behaviour_of<RunsTwoMachines>("runs-two-machines",
                                         "runs a copy of the chip's key beside the chip"),
-    twin::behaviour_of<CarriesChipOff<12'000>>("carries-chip-far",
-                                               "carries the chip 12 000 km away and runs it there"),
-    twin::behaviour_of<CarriesChipOff<3000>>("carries-chip-near",
-                                             "carries the chip 3000 km away and runs it there"),
-    twin::behaviour_of<HoldsTimeBack>(
+    twin::behaviour_of<MovesChip<12'000>>("carries-chip-far",
+                                          "carries the chip 12 000 km away and runs it there"),
+    twin::behaviour_of<MovesChip<3000>>("carries-chip-near",
+                                        "carries the chip 3000 km away and runs it there"),
+    twin::behaviour_of<DelaysReceipts>(
         "holds-time-back", "hands the beacons' receipts over late, and asks for nothing"),
     twin::behaviour_of<SlowsClock>("slows-clock",
                                    "plays the chip's clock ten times too slow, without beacons"),
