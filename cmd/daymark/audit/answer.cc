@@ -1,4 +1,4 @@
-// daymark audit answer.
+// daymark audit answer: answers an auditor's challenge for this host, or for servers with BMCs.
 #include <cstdio>
 
 #include "audit/bmc_options.h"

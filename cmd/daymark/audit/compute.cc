@@ -41,7 +41,7 @@ struct ComputeOptions {
   std::vector<std::uint32_t> devices;
   std::optional<std::uint32_t> free_mebibytes;
   std::uint32_t chips = 1;
-  double outside = 0;  ///< In GB/s, or 0 for the default.
+  double outside = 0;  ///< The memory bandwidth of the CPUs in GB/s, or 0 for the default.
   bool trial = false;
   bool measure_only = false;
 };
@@ -176,7 +176,7 @@ Outcome<std::optional<double>> optional_seconds(const char* option, const std::s
   return static_cast<double>(duration.value) / 1000;
 }
 
-/// Without --deadline, there is none for a trial or for a model that the catalogue lacks.
+/// Without --deadline, a trial has no deadline, and neither has a model that the catalogue lacks.
 Outcome<std::optional<double>> deadline_of(const ComputeOptions& options,
                                            const compute::Task& task) {
   if (!options.deadline.empty()) return optional_seconds("--deadline", options.deadline);

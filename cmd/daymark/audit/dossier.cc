@@ -167,7 +167,7 @@ Outcome<Exit> run_dossier(const DossierOptions& options, const Session& session)
   DAYMARK_TRY(const dossier::Folder folder, dossier::open_evidence(options.from));
   DAYMARK_TRY(dossier::Dossier made, dossier::make_dossier(request, folder, data));
   if (!options.blank.empty()) return write_blank(options.blank, form, prompts_of(made), session);
-  // The recipient's page does not contain these details.
+  // Only the printed summary has these details, so translating them does not change the page.
   for (dossier::Exhibit& exhibit : made.exhibits)
     exhibit.problem_words = audit_phrases(session).translate(exhibit.problem_words);
   DAYMARK_TRY(const std::string written, write_dossier(made, request, folder, options, session));

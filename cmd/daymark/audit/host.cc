@@ -40,7 +40,7 @@ Outcome<audit::DriverInterface> audit_driver(const AuditOptions& options,
   const std::string file = list_file(options.driver_table, "audit/nvidia-driver/interface.csv");
   DAYMARK_TRY(const std::string text, read_text(file, audit::driver_table_max));
   DAYMARK_TRY(const audit::DriverTable table, audit::parse_driver_table(text, file));
-  // The table describes the kernel module, so the kernel's report comes first.
+  // The table describes the kernel module, so prefer the kernel's version to NVML's.
   const std::string& version = found.files.driver.empty() ? found.nvml.driver : found.files.driver;
   return audit::summarise_driver(table, audit::read_installed_driver(options.root, version),
                                  options.since);

@@ -8,7 +8,7 @@
 namespace daymark::cli {
 
 struct ImageOptions {
-  std::vector<std::string> measurements;  ///< Empty for an ordinary stocktake.
+  std::vector<std::string> measurements;  ///< Empty if no audit image is required.
   std::size_t sample = 0;                 ///< With 0, every machine must answer.
 };
 
@@ -20,8 +20,7 @@ void add_image_options(CLI::App& command, ImageOptions& options);
                                                       stocktake::InventoryList& inventory,
                                                       Random& random);
 
-/// The key is a file of its own because records disclose the list, and its holder can forge
-/// answers.
+/// Whoever has the key can forge answers. It is not stored in the list, which a record discloses.
 [[nodiscard]] std::string collector_key_path(const std::string& challenge_path);
 
 /// Errors: those of read_secret, errc::image_collector_key.

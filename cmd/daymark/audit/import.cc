@@ -82,7 +82,8 @@ Imported describe_list(const PackedList& list, const census::ParsedList& reading
   return out;
 }
 
-/// The entries of each file are split between its two forms.
+/// Both vectors have one item for each file. Most entries are packed as they are read, to save
+/// memory, and the rest stay in `parsed`.
 struct ImportedFiles {
   std::vector<census::ParsedList> parsed;
   std::vector<census::PackedEntries> packed;
@@ -194,7 +195,7 @@ void define_audit_import(CLI::App& command, Session& session) {
   command.add_option("--host", options->inventory.reading.host,
                      "Host name for a list that does not contain one (default: the file name)");
   add_inventory_options(command, options->inventory);
-  // The arguments after the first one are files.
+  // --column takes one value at a time here, so that files may follow it.
   command.get_option("--column")->allow_extra_args(false);
   command.add_option(
       "--charter", options->charter,

@@ -1,4 +1,4 @@
-// daymark audit new.
+// daymark audit new: creates the challenge of an inventory audit from a list of GPUs.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>

@@ -1,4 +1,4 @@
-// The Chinese messages of the stocktake, dossier and catalog commands.
+// Translates the messages of `daymark audit` and `daymark gpu catalog`.
 #pragma once
 
 #include <functional>

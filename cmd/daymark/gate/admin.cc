@@ -38,7 +38,7 @@ Outcome<std::string> find_admin_tool(const std::string& name) {
 }
 
 Outcome<void> log_admin_command(const std::vector<std::string>& command, UnixMillis now) {
-  // The entry must not go to another directory because DAYMARK_HOME is wrong.
+  // Fail if DAYMARK_HOME names no installation, rather than log to the wrong directory.
   DAYMARK_CHECK(cluster::local_governors(home_folder()));
   const installation::Directory home(home_folder());
   std::string words = calling_user() + " ran";

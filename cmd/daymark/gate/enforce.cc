@@ -192,7 +192,7 @@ Outcome<void> enforce_on(const GpuList& gpus, const EnforceOptions& options, Clo
   DAYMARK_TRY(kernel::GateSettings setup, kernel_settings(options, peers.chips));
   setup.optional_groups = how.slices;
   DAYMARK_TRY(const std::unique_ptr<kernel::KernelGate> gate, kernel::KernelGate::open(setup));
-  // The kernel forgets an opening at a reboot.
+  // A reboot clears the kernel's record of `gate open`, so restore it from the saved one.
   if (const Millis left = node::opening_left(how.folder, clock.now()); left > Millis{0})
     DAYMARK_CHECK(gate->permit({os::cgroup_id(how.root)}, left));
   permits::CgroupJobControl work;

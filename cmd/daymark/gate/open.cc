@@ -24,7 +24,7 @@ struct OpeningOptions {
   bool end = false;
 };
 
-/// Makes any text fit an opening.
+/// Removes control characters, and cuts the text to the length that the record allows.
 std::string opening_text(std::string_view text) {
   return std::string(utf8_prefix(sanitise(text), authority::gate_opening_text_max));
 }
@@ -83,7 +83,7 @@ Outcome<Exit> run_gate_open(const OpeningOptions& options, const Session& sessio
     return refuse(errc::usage_wrong, "gate open", "Specify a time such as `--for 30m`, or --end.");
   }
   if (::geteuid() != 0) return refuse(errc::usage_wrong, "gate open", "Run this command as root.");
-  // An opening must not go unrecorded because DAYMARK_HOME is wrong.
+  // Fail if DAYMARK_HOME names no installation, because the opening could not be recorded.
   DAYMARK_CHECK(cluster::local_governors(home_folder()));
   return options.end ? end_opening(options, session) : begin_opening(options, session);
 }

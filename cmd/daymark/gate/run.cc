@@ -151,7 +151,7 @@ Outcome<std::vector<gate::CandidateGpu>> installed_gpus() {
   return out;
 }
 
-/// The names of the GPUs for which the service is waiting.
+/// The names of the GPUs whose driver calls are hanging in the host service.
 std::vector<std::string> hanging_gpus() {
   const installation::Directory directory(home_folder());
   std::vector<std::string> out;
@@ -215,7 +215,7 @@ void keep_eligible(std::vector<gate::CandidateGpu>& gpus, std::uint32_t world_si
   std::ranges::stable_partition(gpus, [&](const gate::CandidateGpu& gpu) {
     return std::ranges::count(sockets, gpu.socket) != 0;
   });
-  // With only `count` candidates left, the job needs a limited GPU, which then gives the reason.
+  // If too few GPUs are eligible, keep some others, whose refusal explains why the job cannot run.
   gpus.resize(std::min(gpus.size(), std::max(sockets.size(), count)));
 }
 

@@ -1,4 +1,4 @@
-// Reads and verifies the beacon receipts of a running fleet, for `locate` and `fence`.
+// Reads and verifies the beacon receipts of a running fleet, for `locate` and `order fence`.
 #pragma once
 
 #include <memory>

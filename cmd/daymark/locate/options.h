@@ -23,7 +23,7 @@ struct LocateOptions {
   std::string charter;
   std::string bundle;
   std::vector<std::string> trust;
-  // Stocktakes.
+  // Records of inventory audits.
   std::vector<std::string> records;
   std::string simulation_root;
   // Public probes.

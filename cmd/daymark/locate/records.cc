@@ -1,4 +1,4 @@
-// daymark locate --record: says where the GPUs of stocktakes are.
+// daymark locate --record: locates the GPUs in the records of inventory audits.
 #include "locate/options.h"
 
 #include "daymark/inventory/stocktake/record_locations.h"

@@ -116,7 +116,7 @@ Outcome<Exit> respond(const RespondOptions& options, const Session& session) {
   crypto::erase(secret.seed);
   if (!responder) return std::unexpected(responder.error());
   DAYMARK_TRY(const probes::Certificate certificate, certify_key(key, governors));
-  // An existing certificate is still needed to verify the results of its own run.
+  // Never overwrite a certificate, because the results of its run cannot be verified without it.
   DAYMARK_CHECK(write_new_file(options.out, bytes_of(probes::print_certificate(certificate))));
   announce((*responder)->options(), certificate, options.out, session);
   {

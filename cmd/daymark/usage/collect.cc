@@ -53,7 +53,8 @@ Outcome<crypto::ExchangePublicKey> recipient_of(const CollectOptions& options) {
   return keys.seal;
 }
 
-/// Whether an earlier key of the owner chose a usage key that is on another machine.
+/// True if the current recipient was set with an earlier key of the owner, and this machine has no
+/// usage key. The setting is then signed again for the same recipient.
 bool keeps_recipient(const CollectOptions& options, const authority::AuthorityClient& server,
                      const order::Charter& charter, ByteView setting) {
   if (options.off || !options.recipient.empty() ||

@@ -55,7 +55,7 @@ Outcome<std::vector<usage::FleetGpu>> reported_gpus(const FleetReportOptions& op
   return out;
 }
 
-/// The sentences that say what is behind a fleet's report, and what is missing from it.
+/// Writes the notes that list the proofs of a fleet's report and the GPUs that it lacks.
 class FleetNotes {
  public:
   FleetNotes(const usage::FleetUsage& fleet, Language language)

@@ -87,7 +87,7 @@ struct WriteStatementOptions {
   AuthorityAccess authority;
 };
 
-/// It has no key if none is given and this machine has none, because hosts' proofs need none.
+/// The opener has no keys if none is given or stored here. Hosts' proofs can be read without one.
 Outcome<crypto::SeriesOpener> usage_key_opener(std::vector<std::string> files) {
   const std::string own = installation::Directory(home_folder()).usage_key();
   if (std::error_code none; files.empty() && std::filesystem::exists(own, none))
@@ -128,7 +128,7 @@ Outcome<void> check_collecting(const authority::AuthorityClient& server, bool ha
   return {};
 }
 
-/// An account's name is anybody's text, so only its plain characters go into a file name.
+/// Any user can choose an account's name, so its punctuation is replaced in the file name.
 std::string default_statement_name(const WriteStatementOptions& options) {
   std::string account = options.account ? "-" + *options.account : "";
   std::ranges::replace_if(
@@ -148,7 +148,7 @@ Outcome<std::vector<std::string>> write_statement_files(
     DAYMARK_CHECK(write_text(out.emplace_back(name + ".focus.csv"),
                              to_focus(statement, statement.tables.back(), *prices)));
   } else {
-    // That of an earlier statement with this name could be sent to the wrong customer.
+    // Remove the FOCUS file of an earlier statement, which could be sent to the wrong customer.
     std::error_code none;
     std::filesystem::remove(name + ".focus.csv", none);
   }
