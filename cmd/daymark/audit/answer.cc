@@ -2,7 +2,6 @@
 #include <cstdio>
 
 #include "audit/bmc_options.h"
-#include "audit/phrases.h"
 #include "audit/translate.h"
 #include "common/commands.h"
 #include "common/home.h"

@@ -3,7 +3,6 @@
 #include <filesystem>
 
 #include "audit/image_options.h"
-#include "audit/phrases.h"
 #include "audit/translate.h"
 #include "common/commands.h"
 #include "common/options.h"

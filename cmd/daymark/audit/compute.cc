@@ -2,7 +2,6 @@
 // could not finish as quickly.
 #include <cmath>
 
-#include "audit/phrases.h"
 #include "audit/translate.h"
 #include "common/arguments.h"
 #include "common/commands.h"

@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <set>
 
-#include "audit/phrases.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -5,7 +5,6 @@
 #include <functional>
 
 #include "audit/image_options.h"
-#include "audit/phrases.h"
 #include "audit/translate.h"
 #include "common/arguments.h"
 #include "common/commands.h"

@@ -3,7 +3,6 @@
 #include <array>
 #include <utility>
 
-#include "audit/phrases.h"
 
 #include "daymark/inventory/list/phrases_internal.h"
 
