@@ -39,7 +39,7 @@ struct PeriodOptions {
   [[nodiscard]] std::string name() const { return month.empty() ? from + "-to-" + to : month; }
 };
 
-Outcome<billing::Day> day_argument(const char* option, const std::string& text) {
+Outcome<billing::Day> date_argument(const char* option, const std::string& text) {
   const std::optional<billing::DateRange> dates = billing::dates_named(text);
   if (dates && dates->first == dates->last) return dates->first;
   return refuse(errc::usage_wrong, option, "Expected a date such as 2027-03-15, not " + text);
@@ -55,8 +55,8 @@ Outcome<billing::DateRange> dates_of(const PeriodOptions& options) {
   if (options.from.empty())
     return refuse(errc::usage_wrong, "--month", "Give a month, or --from and --to.");
   billing::DateRange out;
-  DAYMARK_TRY(out.first, day_argument("--from", options.from));
-  DAYMARK_TRY(out.last, day_argument("--to", options.to));
+  DAYMARK_TRY(out.first, date_argument("--from", options.from));
+  DAYMARK_TRY(out.last, date_argument("--to", options.to));
   if (out.last < out.first)
     return refuse(errc::usage_wrong, "--to", "The last day is before the first.");
   if (out.last - out.first >= billing::Day{billing::period_days_max})
