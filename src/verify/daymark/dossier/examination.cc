@@ -87,7 +87,8 @@ void add_declared_moves(const evidence::DeviceHistory& history, Exhibit& exhibit
   exhibit.findings.insert(exhibit.findings.end(), moves.begin(), moves.end());
 }
 
-/// A wrong clock is an honest mistake, which a repeat of the whole stocktake settles.
+/// An answer with the wrong time is probably due to a wrong clock, so repeating the whole stocktake
+/// clears it.
 void settle_mistimed_answers(Exhibit& exhibit) {
   const auto count = std::ranges::find(exhibit.findings, Proof::stocktake, &Finding::proof);
   if (count == exhibit.findings.end() || count->reason != errc::dossier_superseded ||
@@ -99,8 +100,7 @@ void settle_mistimed_answers(Exhibit& exhibit) {
   }
 }
 
-/// Applies a location that speaks against a device to the serial that its key signed for later,
-/// too.
+/// If a device's key later signs for a new serial, an adverse location applies to that serial too.
 void follow_relabelled_keys(const evidence::DeviceHistory& history, Exhibit& exhibit) {
   for (Finding& finding : exhibit.findings) {
     if (finding.proof != Proof::place) continue;
@@ -272,7 +272,7 @@ class Examination {
     out.kind = recognise(*content);
     if (content->empty()) {
       out.problem = errc::dossier_file_empty;
-      // A failed copy must not leave older evidence in force unnoticed.
+      // A record that cannot be read must be reported, or older evidence would count unnoticed.
       if (name.ends_with(".record")) out.kind = FileKind::stocktake_record;
       if (name.ends_with(".bundle")) out.kind = FileKind::bundle;
     }

@@ -1,3 +1,4 @@
+// Renders the sections of a dossier's page, and puts them together in page_of() at the end.
 #include "daymark/dossier/page.h"
 
 #include <algorithm>

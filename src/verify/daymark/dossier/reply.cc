@@ -45,7 +45,7 @@ Translated quoted(Translated text) {
   return (is_long ? phrase::quoted_in_part : phrase::quoted).format_all(text);
 }
 
-/// What a check says about the GPUs for which it holds.
+/// Returns what a check says about the GPUs that pass it.
 const Phrase& fact_of(Proof proof, const Dossier& dossier) {
   switch (proof) {
     case Proof::genuine: return phrase::fact_genuine;

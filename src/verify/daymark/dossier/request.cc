@@ -35,7 +35,7 @@ Folder with_trusted_keys(const Folder& folder, const Trust& trust) {
   return out;
 }
 
-/// True if the cell certainly has no place of the zone.
+/// True if the cell certainly does not overlap the zone.
 bool excludes(const geo::Zone& zone, const geo::Cell& cell) {
   constexpr double reach_min_m = 100;
   if (zone.relation(cell) == geo::Relation::outside) return true;
@@ -169,8 +169,6 @@ Outcome<void> copy_evidence(const Dossier& dossier, const Request& request, cons
 }
 
 namespace {
-
-// Verifies a page that somebody else made, by making it again.
 
 std::string_view base_name_of(std::string_view path) {
   return path.substr(path.rfind('/') + 1);

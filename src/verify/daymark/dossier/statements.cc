@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t difference_id_size = 16;
 
-/// The reasons of findings that say nothing about the dossier's GPUs.
+/// The reasons of findings that are irrelevant to the dossier's GPUs.
 constexpr std::array silent_reasons{errc::dossier_other_chips, errc::dossier_no_references,
                                     errc::dossier_collector,   errc::dossier_beacon_place,
                                     errc::dossier_unbound,     errc::dossier_rehearsal,

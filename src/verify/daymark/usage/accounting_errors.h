@@ -1,4 +1,4 @@
-// The error constants of accounts that are held against a ledger, and of proofs for strangers.
+// The error constants for reconciling usage with other accounting, and for usage proofs.
 #pragma once
 
 #include "daymark/base/error.h"

@@ -18,8 +18,8 @@ struct ActivityInterval {
 [[nodiscard]] const ActivityInterval* interval_at(std::span<const ActivityInterval> intervals,
                                                   UnixMillis time);
 
-/// The part of an interval's activity that belongs to a record in it, or none if there is no such
-/// interval.
+/// Returns the part of an interval's activity that belongs to a record in it, or no activity if
+/// there is no such interval.
 [[nodiscard]] Activity activity_during(std::span<const ActivityInterval> intervals,
                                        const TimeRange& record);
 

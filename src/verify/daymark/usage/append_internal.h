@@ -14,14 +14,13 @@ namespace daymark::usage {
 /// Whether an append waits until its bytes are on the disk.
 enum class Durability : unsigned char { now, later };
 
-/// Writes at the end of the file, which is made for its owner alone, and syncs. A full disk may
-/// leave a part. Errors: errc::file_not_written.
+/// Appends to the file, which only its owner can read. A full disk may leave a partial write.
+/// Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> append_to_file(const std::string& path, ByteView content,
                                            Durability durability = Durability::now);
 
-// Reads parts of a file that grows for years.
-
-/// A missing file counts as empty. Not thread-safe. Errors: errc::file_not_read.
+/// Reads parts of a file that grows for years. A missing file counts as empty. Not thread-safe.
+/// Errors: errc::file_not_read.
 class FileParts {
  public:
   [[nodiscard]] static Outcome<FileParts> open(const std::string& path);

@@ -235,8 +235,6 @@ bool FleetUsage::is_simulated() const {
 
 namespace {
 
-// A fleet's usage as JSON and CSV.
-
 nlohmann::ordered_json proof_file_json(const FleetUsage& fleet, std::size_t index) {
   using Json = nlohmann::ordered_json;
   const ProofFile& proof = fleet.proofs()[index];

@@ -18,7 +18,7 @@ struct FleetGpu {
   std::string name;  ///< "host/gpu0", or the chip ID if that is unknown or ambiguous.
   bool is_simulated = false;
   bool is_retired = false;
-  /// From its enrolment to its departure or to the present. An older authority does not tell.
+  /// From its enrolment to its departure or to the present. An older authority does not report it.
   std::optional<TimeRange> in_fleet = {};  // NOLINT(readability-redundant-member-init)
 };
 
@@ -105,7 +105,7 @@ class FleetUsage {
 /// The JSON of `statement`, which must come from `fleet`, with the proofs and the missing GPUs.
 [[nodiscard]] std::string to_json(const FleetUsage& fleet, const Statement& statement);
 
-/// The CSV of a statement with a last column "note", and a row without figures for each note.
+/// The CSV of a statement with a last column "note", and a row without values for each note.
 [[nodiscard]] std::string to_csv(const Statement& statement, std::span<const std::string> notes);
 
 }  // namespace daymark::usage

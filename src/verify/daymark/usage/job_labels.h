@@ -1,5 +1,5 @@
-// What the job ids of usage records mean. A record names its job by a salted hash, so that a ledger
-// that is shown tells nobody who worked; the host keeps the names in a file, and may show some.
+// Maps the job IDs in usage records to names. A record identifies its job by a salted hash, so that
+// disclosing a ledger reveals no users. The host stores the names in a file, and may disclose some.
 //
 //   job id = first 16 bytes of SHA-256("daymark job v1" || salt || name)
 //
@@ -20,9 +20,9 @@
 namespace daymark::usage {
 
 struct JobLabel {
-  ByteArray<16> salt{};  ///< drawn when the host first saw the job; anew after a restart
+  ByteArray<16> salt{};  ///< Chosen when the host first sees the job, and after a restart.
   std::string name;      ///< "slurm:1234", "pod:UID", "container:ID"; several are joined by "+"
-  std::string user;      ///< these three are empty where unknown
+  std::string user;      ///< This and the next two are empty if they are unknown.
   std::string account;
   std::string partition;
   /// The file name of the program, for a job of `gate run`.
@@ -46,22 +46,22 @@ struct JobLabel {
 
 using JobLabels = std::map<JobId, JobLabel>;
 
-/// The number that Slurm gave the job: "1234" of "slurm:1234+container:5c1f"; empty where Slurm did
-/// not run it.
+/// Returns Slurm's job ID, such as "1234" for "slurm:1234+container:5c1f", or an empty string if
+/// Slurm did not run the job.
 [[nodiscard]] std::string_view slurm_job_of(std::string_view name);
 
-/// One line of a file of labels, with its end.
+/// Returns one line of a label file, including its line feed.
 [[nodiscard]] std::string print_job_label(const JobLabel& label);
 
-/// Appends labels to a file that its owner alone may read: a JSON object a line. One writer at a
-/// time.
+/// Appends labels to a JSON Lines file that only its owner can read. There must be only one writer
+/// at a time.
 class JobLabelFile {
  public:
-  /// Makes the file if there is none, and ends a line that a crash left unfinished. Errors:
+  /// Creates the file if it is missing, and terminates a line that a crash left unfinished. Errors:
   /// errc::file_not_read, errc::file_not_written.
   [[nodiscard]] static Outcome<JobLabelFile> open(std::string path);
 
-  /// On disk when it returns. Errors: errc::file_not_written.
+  /// Syncs the file before it returns. Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> append(const JobLabel& label);
 
  private:
@@ -70,8 +70,8 @@ class JobLabelFile {
   std::string path_;
 };
 
-/// All labels by job id; none where there is no file. Lines that a crash cut are passed over.
-/// Errors: errc::file_not_read, errc::json_malformed with the number of the line.
+/// Returns all labels by job ID, or none if the file is missing. Lines that a crash truncated are
+/// skipped. Errors: errc::file_not_read, errc::json_malformed with the line number.
 [[nodiscard]] Outcome<JobLabels> read_job_labels(const std::string& path);
 
 /// The same, but only the labels of these jobs. It parses only their lines and those of earlier

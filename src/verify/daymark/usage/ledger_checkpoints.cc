@@ -40,7 +40,7 @@ RecordSpan records_since(const LedgerCheckpoint& from, RecordSpan records) {
   return {std::ranges::find_if(records, is_later), records.end()};
 }
 
-/// The first of `records` that lead from the checkpoint to `head`, if they do.
+/// Returns the prefix of `records` that leads from the checkpoint to `head`, if there is one.
 std::optional<RecordSpan> records_up_to(const LedgerCheckpoint& from, RecordSpan records,
                                         const ledger::Head& head) {
   ledger::SumTree tree = tree_at(from);
@@ -51,7 +51,7 @@ std::optional<RecordSpan> records_up_to(const LedgerCheckpoint& from, RecordSpan
   return between;
 }
 
-/// The checkpoints whose attestation is this chip's, and is of their ledger.
+/// Returns the checkpoints whose ledger this GPU has attested.
 std::vector<const LedgerCheckpoint*> attested_by(const crypto::PublicKey& chip,
                                                  std::span<const LedgerCheckpoint> checkpoints) {
   std::vector<const LedgerCheckpoint*> out;
@@ -96,7 +96,7 @@ Outcome<void> append_checkpoint(const std::string& path, const LedgerCheckpoint&
                                         out.put_bytes(checkpoint.ledger);
                                         out.put_bytes(checkpoint.attestation);
                                       }));
-  // A full disk may have taken a part.
+  // A full disk may have left a partial write.
   if (!done) std::filesystem::resize_file(path, missing ? 0 : size, missing);
   return done;
 }

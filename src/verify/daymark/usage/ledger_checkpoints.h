@@ -16,7 +16,7 @@
 namespace daymark::usage {
 
 struct LedgerCheckpoint {
-  UnixMillis next_start;  ///< records that begin at this time or later are not in `ledger`
+  UnixMillis next_start;  ///< Records that begin at this time or later are not in `ledger`.
   std::vector<Byte> ledger;
   std::vector<Byte> attestation;
 };
@@ -24,16 +24,16 @@ struct LedgerCheckpoint {
 /// The file that belongs to a file of records.
 [[nodiscard]] std::string checkpoint_file_of(const std::string& records_file);
 
-/// Damaged checkpoints are passed over; none where there is no file. Errors: errc::file_not_read.
+/// Skips damaged checkpoints. A missing file has none. Errors: errc::file_not_read.
 [[nodiscard]] Outcome<std::vector<LedgerCheckpoint>> read_checkpoints(const std::string& path);
 
 /// Durable when it returns. Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> append_checkpoint(const std::string& path,
                                               const LedgerCheckpoint& checkpoint);
 
-/// How many of `records`, which are in order of time, the ledger `head` does not count yet. None
-/// where the records since `from` do not lead to that ledger. An empty `from` is the ledger's
-/// start.
+/// Returns how many of `records`, which are in order of time, are not yet in the ledger `head`.
+/// Returns nothing if the records since `from` do not lead to that ledger. An empty `from` is the
+/// start of the ledger.
 [[nodiscard]] std::optional<std::size_t> uncounted_records(
     const LedgerCheckpoint& from, std::span<const ledger::UsageRecord> records,
     const ledger::Head& head);

@@ -27,7 +27,7 @@ inline constexpr Millis opening_span{2};
 /// Returns nothing for any other label.
 [[nodiscard]] std::optional<RecordedOpening> opening_of(const JobLabel& label);
 
-/// This needs no label, so everyone who sees the ledger can tell.
+/// This needs no label, so anyone who has the ledger can recognise an opening.
 [[nodiscard]] bool is_opening(const ledger::UsageRecord& record);
 
 }  // namespace daymark::usage

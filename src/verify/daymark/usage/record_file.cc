@@ -12,7 +12,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
-/// The next record of `content` from `at` on, which moves behind it; empty where none is whole.
+/// Returns the record at offset `at` and advances `at` past it. The result is empty if no complete
+/// record follows.
 ByteView next_record(ByteView content, std::size_t& at) {
   if (at >= content.size()) return {};
   const std::size_t length = content[at];
@@ -28,8 +29,8 @@ Outcome<std::vector<Byte>> content_of(const std::string& path) {
   return read_file(path, record_file_max);
 }
 
-/// Moves `at` behind the next intact record and returns it. If there is none, `at` ends up where a
-/// record could begin that `content` has only a part of.
+/// Returns the next intact record and advances `at` past it. If there is none, `at` is left at the
+/// first offset where an incomplete record could begin.
 std::optional<ledger::UsageRecord> next_intact_record(ByteView content, std::size_t& at) {
   for (std::size_t from = at; from < content.size(); ++from) {
     std::size_t next = from;
@@ -67,7 +68,7 @@ Outcome<RecordFile> RecordFile::open(std::string path) {
   if (skipped > 0 && !next_intact_record(content, length)) length = content.size();
   while (!next_record(content, length).empty()) {
   }
-  // More than one record's worth is damage in the middle; what follows it is still needed.
+  // A remainder longer than one record means damage in the middle, and later records must be kept.
   if (length < content.size() && content.size() - length <= ledger::record_size_max) {
     std::error_code failed;
     fs::resize_file(path, skipped + length, failed);
@@ -85,7 +86,7 @@ Outcome<void> RecordFile::append(ByteView record) {
   const std::uintmax_t before = fs::file_size(path_, unknown);
   Outcome<void> done = append_to_file(path_, waiting_);
   if (!done) {
-    // A full disk may have taken a part.
+    // A full disk may have left a partial write.
     std::error_code ignored;
     if (!unknown) fs::resize_file(path_, before, ignored);
     return done;

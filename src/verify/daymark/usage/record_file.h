@@ -1,8 +1,8 @@
-// The usage records of one chip in a file, as its governor counted them. A governor keeps only
-// their sums: who wants to show what was used for which job keeps the records.
+// Stores the usage records of one GPU in a file. A governor keeps only their sums, so the host must
+// store the records in order to show the usage of each job.
 //
-// The file holds each record's encoding (ledger/record.h) after a byte with its length. It says
-// what ran when, so only its owner may read it.
+// Each record is stored as a length byte and its encoding (ledger/record.h). The file reveals what
+// ran when, so only its owner may read it.
 #pragma once
 
 #include <string>
@@ -17,12 +17,12 @@ namespace daymark::usage {
 /// One writer at a time. Not thread-safe.
 class RecordFile {
  public:
-  /// Makes the file if there is none; cuts off a record that a crash left unfinished. Errors:
+  /// Creates the file if it is missing, and removes a record that a crash left unfinished. Errors:
   /// errc::file_not_read, errc::file_not_written.
   [[nodiscard]] static Outcome<RecordFile> open(std::string path);
 
-  /// Adds an encoded record, on disk when it returns. After an error the record is kept in memory
-  /// and written with the next one. Errors: errc::file_not_written.
+  /// Appends an encoded record and syncs the file. After an error, the record is kept in memory and
+  /// written with the next one. Errors: errc::file_not_written.
   [[nodiscard]] Outcome<void> append(ByteView record);
 
   /// Like append, but after an error the record is not kept.
@@ -41,14 +41,14 @@ class RecordFile {
   std::vector<Byte> waiting_;
 };
 
-/// Largest file that is read: 60 years of a record a minute.
+/// The largest file that is read. It is enough for one record per minute for 60 years.
 inline constexpr std::size_t record_file_max = 4UL << 30;
 
-/// All whole records; none where there is no file. Errors: errc::file_not_read, those of
-/// ledger::parse_record.
+/// Returns all complete records, or none if the file is missing. Errors: errc::file_not_read, and
+/// those of ledger::parse_record.
 [[nodiscard]] Outcome<std::vector<ledger::UsageRecord>> read_records(const std::string& path);
 
-/// The same, but damaged parts of the file are passed over. Errors: errc::file_not_read.
+/// The same, but skips damaged parts of the file. Errors: errc::file_not_read.
 [[nodiscard]] Outcome<std::vector<ledger::UsageRecord>> read_intact_records(
     const std::string& path);
 

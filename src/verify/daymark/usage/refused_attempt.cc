@@ -14,7 +14,7 @@ namespace {
 constexpr std::string_view refusal_mark = "refused:";
 constexpr std::size_t path_max = 512;
 
-/// One word: its place in the label ends at a space.
+/// Makes the text a single word, because its field in the label ends at a space.
 std::string one_word(std::string text) {
   std::ranges::replace_if(text, [](char c) { return (c >= 0 && c <= ' ') || c == '\x7f'; }, '_');
   return text.empty() ? std::string("?") : text;

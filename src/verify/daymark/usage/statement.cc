@@ -18,9 +18,9 @@ namespace {
 
 using Records = std::span<const ledger::UsageRecord>;
 
-/// Whether these records and no others make up the ledger.
-bool makes_up(Records records, const ledger::Head& head) {
-  // Whether a record was plausible the chip has ruled, which knows its peak.
+/// True if the ledger consists of exactly these records.
+bool is_whole_ledger(Records records, const ledger::Head& head) {
+  // The GPU has already checked that each record is plausible, and only it knows its peak.
   constexpr ledger::Peak any{{std::numeric_limits<std::uint64_t>::max()}};
   ledger::SumTree tree(any);
   const bool all = std::ranges::all_of(
@@ -45,7 +45,7 @@ Result<Statement> state_usage(std::span<const ChipRecords> chips, const Statemen
     const Records attested =
         Records(chip.records).first(std::min<std::size_t>(chip.records.size(), counted));
     DAYMARK_CHECK(tally.add(chip.name, attested, chip.activity));
-    const bool is_whole = makes_up(attested, chip.ledger);
+    const bool is_whole = is_whole_ledger(attested, chip.ledger);
     coverage.push_back(
         {chip.name, counted, attested.size(), chip.ledger.totals, is_whole, is_whole});
     const TimeRange range = internal::recorded_range(chip, true, month_named(options.month));
@@ -58,8 +58,6 @@ Result<Statement> state_usage(std::span<const ChipRecords> chips, const Statemen
 }
 
 namespace {
-
-// Statements as text, JSON and CSV.
 
 using nlohmann::ordered_json;
 
@@ -119,7 +117,7 @@ ordered_json item_json(const StatementOpening& opening) {
   return out;
 }
 
-/// Without a label the chip's signed record tells that there was an attempt, and when.
+/// Without a label, the signed record still shows that there was an attempt, and when.
 ordered_json item_json(const StatementRefusal& refusal) {
   const RefusedAttempt& what = refusal.what;
   ordered_json out{{"chip", refusal.chip}, {"time", to_rfc3339(what.when)}};
@@ -141,7 +139,7 @@ ordered_json items_json(const Items& items) {
   return out;
 }
 
-/// For people: what an empty cell and `not_known` mean.
+/// Returns the text that people see for a cell, which explains an empty one and `not_known`.
 std::string shown(const std::string& text) {
   if (text.empty()) return "(no job)";
   return text == not_known ? "(unknown)" : text;
@@ -221,7 +219,7 @@ std::string words_of(const StatementRefusal& refusal) {
   return out + "\n";
 }
 
-/// The newest last, as in a log.
+/// The newest comes last, as in a log.
 std::string refusals_text(const Statement& statement) {
   constexpr std::size_t most = 20;
   const std::size_t count = statement.refusals.size();

@@ -1,5 +1,5 @@
-// What chips were used for, by month, chip, job and whose job it was: sums of kept records, held
-// against the totals that each chip signed.
+// Adds up the stored usage records by month, GPU, job and owner, and compares them with the totals
+// that each GPU signed.
 #pragma once
 
 #include <optional>
@@ -15,7 +15,7 @@
 
 namespace daymark::usage {
 
-/// The records that were kept of one chip, and the ledger that it attested.
+/// The stored records of one GPU, and the ledger that it attested.
 struct ChipRecords {
   std::string name;
   std::vector<ledger::UsageRecord> records;
@@ -26,12 +26,12 @@ struct ChipRecords {
   std::vector<ActivityInterval> activity = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// What lines are made of; what is not asked for is summed up.
+/// Selects the columns that lines are grouped by. Usage is summed over all others.
 struct StatementOptions {
   bool by_month = true;
   bool by_chip = false;
   bool by_job = false;
-  std::string month;  ///< "2026-12" in UTC: this one alone; empty: all
+  std::string month;  ///< One month in UTC, such as "2026-12", or empty for all.
   bool by_user = false;
   bool by_account = false;
   bool by_partition = false;
@@ -39,13 +39,13 @@ struct StatementOptions {
   bool by_host = false;  ///< Only a fleet's report has hosts.
 };
 
-/// Stands for what no label tells of a job. Time without any job has empty text there.
+/// The text for a job's field that no label states. Time without a job has an empty text instead.
 inline constexpr std::string_view not_known = "?";
 
 struct StatementLine {
-  std::string month;  ///< that in which a record began
+  std::string month;  ///< The month in which the records began.
   std::string chip;
-  std::string job;  ///< its name, or its id in 32 hexadecimal digits where no label has one
+  std::string job;  ///< Its name or, without a label, its ID as 32 hexadecimal digits.
   std::uint64_t records = 0;
   ledger::Sums use;
   std::string user;
@@ -56,10 +56,10 @@ struct StatementLine {
   Activity activity = {};    // NOLINT(readability-redundant-member-init)
 };
 
-/// Somebody was refused an accelerator, which a chip counted: no use, and in no line.
+/// A refused attempt to use a GPU. The ledger records it, but it has no usage and is in no line.
 struct StatementRefusal {
   std::string chip;
-  RefusedAttempt what;  ///< without a device where no label tells it; `when` is then the record's
+  RefusedAttempt what;  ///< Without a label, it has no device, and `when` is from the record.
 };
 
 /// An emergency opening of the gate on a GPU's host.
@@ -68,45 +68,45 @@ struct StatementOpening {
   RecordedOpening what;
 };
 
-/// How far a chip's kept records account for its ledger.
+/// How much of a GPU's ledger its stored records cover.
 struct ChipCoverage {
   std::string name;
-  std::uint64_t counted = 0;  ///< by the chip
-  std::uint64_t kept = 0;     ///< of those
-  ledger::Sums totals;        ///< signed by the chip, whatever was kept
-  bool is_proven = false;     ///< the chip's signature covers each record that is kept
-  bool is_complete = false;   ///< and no other one belongs to what was asked
-  /// Where the month had not ended when the chip signed: how far the signature reaches.
+  std::uint64_t counted = 0;  ///< The number of records in the ledger.
+  std::uint64_t kept = 0;     ///< How many of them are stored.
+  ledger::Sums totals;        ///< Signed by the GPU, including records that are lost.
+  bool is_proven = false;     ///< The GPU's signature covers every stored record.
+  bool is_complete = false;   ///< No record of the requested period is missing, either.
+  /// If the GPU signed before the end of the month, the time up to which its signature applies.
   std::optional<UnixMillis> up_to = {};  // NOLINT(readability-redundant-member-init)
   /// It is unknown if a proof hides records of the period.
   std::optional<GpuTime> time = {};  // NOLINT(readability-redundant-member-init)
 };
 
 struct Statement {
-  std::vector<StatementLine> lines;  ///< in the order of statement_columns()
-  ledger::Sums total;                ///< of the lines
+  std::vector<StatementLine> lines;  ///< In the order of statement_columns().
+  ledger::Sums total;                ///< The sum of the lines.
   std::vector<ChipCoverage> chips;
   StatementOptions options;
-  std::vector<StatementRefusal> refusals;       ///< of the month that was asked for
-  std::vector<StatementOpening> openings = {};  ///< of that month too
+  std::vector<StatementRefusal> refusals;       ///< In the requested month.
+  std::vector<StatementOpening> openings = {};  ///< In the requested month.
   /// The sum over all GPUs, if it is known for each of them.
   std::optional<GpuTime> time = {};      // NOLINT(readability-redundant-member-init)
   bool lacks_time_before_steps = false;  ///< Some job has JobLabel::from_first_step.
 
-  /// Whether every line is what the chips signed, and nothing is missing.
+  /// True if the GPUs signed the records behind every line, and none is missing.
   [[nodiscard]] bool is_proven() const;
 };
 
-/// Jobs of one name make one line, whatever their ids. Records beyond a chip's ledger are left out:
-/// it counted them after it attested. Errors: errc::ledger_overflow.
+/// Jobs with the same name share a line, even if their IDs differ. Records that a GPU added after
+/// its attestation are left out. Errors: errc::ledger_overflow.
 [[nodiscard]] Result<Statement> state_usage(std::span<const ChipRecords> chips,
                                             const StatementOptions& options,
                                             const JobLabels& labels = {});
 
 [[nodiscard]] std::string to_json(const Statement& statement);
 [[nodiscard]] std::string to_text(const Statement& statement);
-/// RFC 4180, with a line of names. Text that a spreadsheet would take for a formula begins with an
-/// apostrophe. The columns for program and host are present only if they were asked for.
+/// RFC 4180, with a header. Text that a spreadsheet would take for a formula begins with an
+/// apostrophe. The columns for program and host are present only if they were requested.
 [[nodiscard]] std::string to_csv(const Statement& statement);
 
 }  // namespace daymark::usage

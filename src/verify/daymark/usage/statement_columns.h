@@ -1,4 +1,4 @@
-// The columns of a statement that name what a line is of, for those who print one.
+// The columns that identify a line of a statement, for the code that prints it.
 #pragma once
 
 #include <span>
@@ -11,7 +11,7 @@
 namespace daymark::usage {
 
 struct StatementColumn {
-  std::string_view name;  ///< as in CSV and JSON
+  std::string_view name;  ///< The name in CSV and JSON.
   std::string StatementLine::* text;
   bool StatementOptions::* asked;
 };
@@ -19,7 +19,7 @@ struct StatementColumn {
 /// Month, chip, job, user, account, partition, program and host.
 [[nodiscard]] std::span<const StatementColumn> statement_columns();
 
-/// Those that the lines were made by.
+/// Returns the columns that the lines are grouped by.
 [[nodiscard]] std::vector<StatementColumn> columns_asked(const StatementOptions& options);
 
 [[nodiscard]] double hours_of(const ledger::Sums& use);

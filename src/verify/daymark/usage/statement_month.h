@@ -1,4 +1,4 @@
-// Months in UTC: the spans by which usage is stated.
+// Calendar months in UTC, which are the periods of usage reports.
 #pragma once
 
 #include <optional>
@@ -12,16 +12,15 @@ namespace daymark::usage {
 struct Month {
   std::string name;  ///< "2026-12"
   UnixMillis begin;
-  UnixMillis end;  ///< its first moment that belongs to the next month
+  UnixMillis end;  ///< The start of the next month.
 
   [[nodiscard]] bool holds(UnixMillis time) const { return begin <= time && time < end; }
 };
 
-/// The month in which `time` lies; times before 1970 and after 9999 are taken for the nearest
-/// within.
+/// Returns the month that contains `time`, clamped to the years 1970 to 9999.
 [[nodiscard]] Month month_of(UnixMillis time);
 
-/// None where the text is not of the form "2026-12".
+/// Returns nothing unless the text has the form "2026-12".
 [[nodiscard]] std::optional<Month> month_named(std::string_view name);
 
 }  // namespace daymark::usage

@@ -94,7 +94,7 @@ void Tally::add_opening(const std::string& chip, const ledger::UsageRecord& reco
 
 Result<void> Tally::add(const std::string& chip, std::span<const ledger::UsageRecord> records,
                         std::span<const ActivityInterval> activity) {
-  // Records of one job follow one another: its line is looked for once.
+  // The records of a job are usually consecutive, so its line is looked up only once.
   StatementLine* line = nullptr;
   JobId job;
   for (const ledger::UsageRecord& record : records) {

@@ -15,8 +15,8 @@ using LineKey = std::vector<std::string>;
 
 [[nodiscard]] LineKey key_of(const StatementLine& line);
 
-/// The time that a chip's own records and signature speak for: from its first record until it
-/// signed or left the fleet. `has_first` says whether the records include the ledger's first.
+/// Returns the time that a GPU's records and signature cover, from its first record until it signed
+/// or left the fleet. `has_first` says whether the records include the ledger's first.
 [[nodiscard]] TimeRange recorded_range(const ChipRecords& chip, bool has_first,
                                        const std::optional<Month>& month);
 
@@ -27,7 +27,7 @@ using LineKey = std::vector<std::string>;
 /// Returns nothing unless the time of every chip is known.
 [[nodiscard]] std::optional<GpuTime> total_time(std::span<const ChipCoverage> chips);
 
-/// Not thread-safe. What it is made with must outlive it.
+/// Not thread-safe. The constructor's arguments must outlive it.
 class Tally {
  public:
   Tally(const StatementOptions& options, const JobLabels& labels)
@@ -53,7 +53,7 @@ class Tally {
   std::vector<StatementRefusal> refusals_;
   std::vector<StatementOpening> openings_;
   bool lacks_time_before_steps_ = false;
-  Month month_;  ///< of the record added last
+  Month month_;  ///< The month of the last record that was added.
 };
 
 }  // namespace daymark::usage::internal

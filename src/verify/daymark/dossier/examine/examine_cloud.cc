@@ -108,7 +108,7 @@ void CloudExaminer::take(const evidence::NamedContent& file, Exhibit& out) {
 
 CloudAnswer CloudExaminer::verify_alone(const stocktake::CloudAnswers::Files& files) {
   for (const Digest& nonce : context_.reader.challenges) {
-    // Otherwise, an answer would escape the date of its stocktake.
+    // Otherwise, an answer would count without the date of its stocktake.
     if (context_.challenges.contains(nonce)) continue;
     CloudAnswer out = cloud_.verify(files, nonce, context_.options.as_of);
     if (out.nonce) return out;

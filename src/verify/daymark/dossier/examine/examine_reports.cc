@@ -101,7 +101,7 @@ class ReportExaminer {
   Outcome<Verdicts> judge() {
     DAYMARK_TRY(Verdicts out, context_.verifier.verify(file_, question_));
     if (lacks_chain(out)) {
-      DAYMARK_TRY(out, judge_with_chains(std::move(out)));
+      DAYMARK_TRY(out, verify_with_chains(std::move(out)));
     }
     if (!is_open_on_revocation(out)) return out;
     for (const EvidenceVerdict& verdict : out) {
@@ -146,7 +146,7 @@ class ReportExaminer {
   }
 
   /// Tries the chain beside the report, then the others. If none matches, returns the first result.
-  Outcome<Verdicts> judge_with_chains(Verdicts without) {
+  Outcome<Verdicts> verify_with_chains(Verdicts without) {
     const SupportingFile* const meant = context_.beside(file_.name, FileKind::certificates);
     chain_ = meant;
     if (meant != nullptr) {

@@ -1,4 +1,4 @@
-// Converts the result of a stocktake to findings for each GPU.
+// Converts the result of a stocktake to findings about each GPU's presence, location and firmware.
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -37,8 +37,8 @@ stocktake::ReaderChoices reader_choices_of(const ExamineOptions& options) {
 MeasuredPlace measured_place_of(const locate::Location& location) {
   if (!location.has_zone) return {errc::dossier_region_unnamed, location.finding};
   const evidence::Basis basis = basis_of(location);
-  const bool is_strangers = basis.shown() > 0 && !location.observation.is_trusted;
-  return {is_strangers ? errc::dossier_stranger : location.verdict.reason, location.finding, basis};
+  const bool is_untrusted = basis.shown() > 0 && !location.observation.is_trusted;
+  return {is_untrusted ? errc::dossier_stranger : location.verdict.reason, location.finding, basis};
 }
 
 void add_place_findings(const stocktake::StocktakeResult& result, Exhibit& out) {
@@ -126,7 +126,7 @@ bool is_stale(const Error& reason) {
   return reason.code == errc::stocktake_other_challenge || reason.code == errc::answer_nonce;
 }
 
-/// These answers are honest about themselves, and their GPUs are simply not shown.
+/// These answers make no false statement, so their GPUs count only as not shown.
 bool is_wrong_boot(Errc reason) {
   return reason == errc::image_required || reason == errc::image_not_approved ||
          reason == errc::image_tpm_unlisted;
@@ -405,7 +405,8 @@ void FirmwareFindings::finish() const {
       with_unlike_list.insert(exhibit);
     }
   }
-  // Such a difference only makes the check "not shown", which a reader could take for a gap.
+  // Such a difference only makes the check "not shown", which a reader could take for missing
+  // evidence.
   for (Exhibit* exhibit : with_unlike_list)
     exhibit->notes.push_back(phrase::unlike_list_note.format_all(unlike_list));
   for (Exhibit* exhibit : with_changes)

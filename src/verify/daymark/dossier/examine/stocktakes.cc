@@ -20,8 +20,6 @@
 namespace daymark::dossier::internal {
 namespace {
 
-// Repeats the verdicts of an image audit in a dossier.
-
 /// Returns the machines whose verdicts do not count, each with the reason.
 std::map<const stocktake::MachineResult*, Errc> outdated_machines(
     const stocktake::StocktakeResult& result, const std::string& file, const Context& context) {
@@ -84,8 +82,8 @@ bool is_tpm_authority(const TrustedKey& key) {
 }
 
 /// Certificates must have been valid when the answers were made.
-stocktake::CompareOptions judge_options(const stocktake::Challenge& challenge,
-                                        const Context& context) {
+stocktake::CompareOptions comparison_options(const stocktake::Challenge& challenge,
+                                             const Context& context) {
   stocktake::CompareOptions out;
   out.as_of = std::min(context.options.as_of, challenge.until);
   for (const TrustedKey& key : context.options.trust.keys) {
@@ -148,7 +146,7 @@ Result<Digest> challenge_answered_by(ByteView file) {
 }
 
 /// Errors: those of the parsers and of Judge::add.
-Result<StocktakeResult> judge_record(const stocktake::Record& record, const Context& context) {
+Result<StocktakeResult> compare_record(const stocktake::Record& record, const Context& context) {
   std::optional<StocktakeResult> before;
   if (!record.head.before.empty()) {
     DAYMARK_TRY(before, stocktake::parse_judgement(record.head.before));
@@ -162,7 +160,7 @@ Result<StocktakeResult> judge_record(const stocktake::Record& record, const Cont
     if (judge) {
       DAYMARK_CHECK(judge->add(challenge, digest, list));
     } else {
-      stocktake::CompareOptions options = judge_options(challenge, context);
+      stocktake::CompareOptions options = comparison_options(challenge, context);
       options.before = before ? &*before : nullptr;
       judge.emplace(challenge, digest, list, options);
     }
@@ -200,7 +198,7 @@ Stocktakes::Stocktakes(Context& context) : context_(context) {
     const SupportingFile* const list = list_of(*challenge, context, expected);
     if (list == nullptr) continue;
     one.list = list->name;
-    one.judge.emplace(*challenge, digest, expected, judge_options(*challenge, context));
+    one.judge.emplace(*challenge, digest, expected, comparison_options(*challenge, context));
   }
 }
 
@@ -307,7 +305,7 @@ void examine_stocktake_record(const NamedContent& file, Context& context, Exhibi
     return;
   }
   const Result<StocktakeResult> judgement =
-      record ? judge_record(*record, context) : Result<StocktakeResult>(fail(record.error()));
+      record ? compare_record(*record, context) : Result<StocktakeResult>(fail(record.error()));
   if (judgement) {
     add_or_postpone(*judgement, context, out);
     name_trusted_files(*judgement, context, out);

@@ -24,7 +24,7 @@ namespace daymark::census {
 namespace {
 
 /// Returns the label of a count.
-const report::Translated& words_of(std::string_view figure) {
+const report::Translated& count_label(std::string_view figure) {
   static const std::map<std::string_view, report::Translated> words{
       {"exported", phrase::in_inventory_lists},
       {"enrolled", phrase::enrolled},
@@ -49,18 +49,18 @@ bool is_shown(const CensusCount& figure) {
 }
 
 /// Formats a time in whole seconds.
-std::string time_words(UnixMillis time) {
+std::string census_time_text(UnixMillis time) {
   return to_rfc3339({time.value / 1000 * 1000});
 }
 
 /// Returns a text such as "94 (72–118)".
-std::string failures_words(const ExpectedFailures& honest) {
+std::string failures_text(const ExpectedFailures& honest) {
   return fmt::format("{:.{}f} ({}–{})", honest.expected, honest.expected < 10 ? 1 : 0, honest.low,
                      honest.high);
 }
 
 /// Returns a text such as "Assumed GPU failure rate is 10.6 % a year: SOURCE (DATE)".
-std::string rate_words(const FailureRate& rate, Language language = Language::english) {
+std::string failure_rate_text(const FailureRate& rate, Language language = Language::english) {
   constexpr double percent = 100;
   std::string out = phrase::failure_rate.format(language, rate.yearly() * percent);
   if (!rate.source.empty()) out += fmt::format(": {} ({})", rate.source, rate.date);
@@ -68,7 +68,7 @@ std::string rate_words(const FailureRate& rate, Language language = Language::en
 }
 
 /// Returns the name of the count that explains why this GPU needs attention, or an empty string.
-std::string_view why_look(const CountedChip& chip) {
+std::string_view attention_reason(const CountedChip& chip) {
   if (chip.is_twice) return "two_places";
   switch (chip.standing) {
     case CensusStatus::silent:
@@ -122,10 +122,10 @@ std::string counts_table(const Census& census) {
   table.add_row({"", "COUNT", "OF", "EXPECTED FAILURES"});
   for (const CensusCount& count : census.figures) {
     if (!is_shown(count)) continue;
-    std::string remark = count.honest ? failures_words(*count.honest) : "";
+    std::string remark = count.honest ? failures_text(*count.honest) : "";
     if (!count.is_normal) remark += remark.empty() ? "<- check" : "   <- check";
-    table.add_row(
-        {words_of(count.name)[0], std::to_string(count.count), std::to_string(count.of), remark});
+    table.add_row({count_label(count.name)[0], std::to_string(count.count),
+                   std::to_string(count.of), remark});
   }
   return table.str();
 }
@@ -134,12 +134,12 @@ std::string counts_table(const Census& census) {
 std::string chip_line(const CountedChip& chip) {
   const std::string& serial = chip.facts[Fact::serial];
   const std::string& uuid = chip.facts[Fact::uuid];
-  std::string out =
-      fmt::format("  {}: {}", words_of(why_look(chip))[0], serial.empty() ? uuid : serial);
+  std::string out = fmt::format("  {}: {}", count_label(attention_reason(chip))[0],
+                                serial.empty() ? uuid : serial);
   for (const Fact fact : {Fact::model, Fact::host, Fact::site, Fact::rack})
     if (!chip.facts[fact].empty()) out += ", " + chip.facts[fact];
   if (!chip.chip.empty()) {
-    out += chip.heard ? "; last attested " + time_words(*chip.heard) : "; never attested";
+    out += chip.heard ? "; last attested " + census_time_text(*chip.heard) : "; never attested";
   }
   if (!chip.cause.empty()) out += "; " + chip.cause;
   return out + (chip.from.empty() ? "\n" : " [" + chip.from + "]\n");
@@ -153,7 +153,7 @@ bool is_on_silent_host(const Census& census, const CountedChip& chip) {
 }
 
 std::string since_words(const Census& census) {
-  return census.since ? "since the census of " + time_words(*census.since)
+  return census.since ? "since the census of " + census_time_text(*census.since)
                       : "since each GPU was enrolled (no earlier census was saved)";
 }
 
@@ -162,7 +162,7 @@ std::string since_words(const Census& census) {
 std::string to_text(const Census& census, std::size_t rows_most) {
   std::string out =
       fmt::format("{}\nAs of {}, {}\n\n{}", internal::summary_of(census, Language::english),
-                  time_words(census.at), since_words(census), counts_table(census));
+                  census_time_text(census.at), since_words(census), counts_table(census));
   for (const SilentHost& host : census.silent_hosts) {
     out += fmt::format(
         "{}: all {} GPUs are silent. This points to one common cause, not to separate failures.\n",
@@ -171,13 +171,13 @@ std::string to_text(const Census& census, std::size_t rows_most) {
   std::size_t left = 0;
   std::string rows;
   for (const CountedChip& chip : census.chips) {
-    if (why_look(chip).empty() || is_on_silent_host(census, chip)) continue;
+    if (attention_reason(chip).empty() || is_on_silent_host(census, chip)) continue;
     if (++left <= rows_most) rows += chip_line(chip);
   }
   if (!rows.empty()) out += "\n" + rows;
   if (left > rows_most)
     out += fmt::format("  … and {} more; use --csv FILE to list all\n", left - rows_most);
-  out += "\n" + rate_words(census.rate) + "\n";
+  out += "\n" + failure_rate_text(census.rate) + "\n";
   if (census.contradictions > 0) {
     out += fmt::format("{} between the inventory lists; run `daymark audit import` for details\n",
                        counted(census.contradictions, "contradiction"));
@@ -225,8 +225,6 @@ std::string to_csv(const Census& census) {
 
 namespace {
 
-// Renders a census as a self-contained HTML page.
-
 using report::escape;
 
 constexpr std::size_t page_rows_max = 1000;
@@ -239,8 +237,8 @@ class CensusPage {
     const std::string out = fmt::format(
         "<h1>{}</h1>\n<p><b>{}</b></p>\n<p class=\"lead\">{} {} {}</p>\n", say(phrase::page_title),
         escape(internal::summary_of(census_, language_)),
-        phrase::as_of_words.format(language_, time_words(census_.at)),
-        census_.since ? phrase::since_last_words.format(language_, time_words(*census_.since))
+        phrase::as_of_words.format(language_, census_time_text(census_.at)),
+        census_.since ? phrase::since_last_words.format(language_, census_time_text(*census_.since))
                       : say(phrase::since_start_words),
         say(census_.is_normal() ? phrase::verdict_normal : phrase::look_words));
     const report::Page page{.style = report::PageStyle::census,
@@ -248,7 +246,7 @@ class CensusPage {
                             .language = language_};
     return page.render(out + figures() + hosts() + chips() +
                        fmt::format("<p class=\"note\">{}</p>\n<p class=\"note\">{}</p>\n",
-                                   escape(rate_words(census_.rate, language_)),
+                                   escape(failure_rate_text(census_.rate, language_)),
                                    say(phrase::accuses_nobody)));
   }
 
@@ -277,8 +275,8 @@ class CensusPage {
         R"(<tr{}><td>{}</td><td class="n">{}</td><td class="n">{}</td>)"
         R"(<td><span class="bar"><i style="width:{:.2f}%"></i></span></td><td>{}</td></tr>)"
         "\n",
-        figure.is_normal ? "" : R"( class="look")", say(words_of(figure.name)), figure.count,
-        figure.of, std::min(share, whole), figure.honest ? failures_words(*figure.honest) : "");
+        figure.is_normal ? "" : R"( class="look")", say(count_label(figure.name)), figure.count,
+        figure.of, std::min(share, whole), figure.honest ? failures_text(*figure.honest) : "");
   }
 
   [[nodiscard]] std::string hosts() const {
@@ -294,7 +292,7 @@ class CensusPage {
     std::string rows;
     std::size_t count = 0;
     for (const CountedChip& chip : census_.chips)
-      if (!why_look(chip).empty() && ++count <= page_rows_max) rows += chip_row(chip);
+      if (!attention_reason(chip).empty() && ++count <= page_rows_max) rows += chip_row(chip);
     if (count == 0) return {};
     const std::string head = report::columns_html(
         {phrase::state_heading, phrase::serial_heading, phrase::model_heading,
@@ -314,14 +312,14 @@ class CensusPage {
     std::string place;
     for (const Fact fact : {Fact::site, Fact::rack, Fact::host})
       if (!facts[fact].empty()) place += (place.empty() ? "" : ", ") + facts[fact];
-    const std::string status = say(words_of(why_look(chip)));
+    const std::string status = say(count_label(attention_reason(chip)));
     const std::string cause = chip.cause.empty() || chip.from.empty()
                                   ? chip.cause + chip.from
                                   : chip.cause + "; " + chip.from;
     return fmt::format(
         "<tr><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>\n", status,
         escape(facts[Fact::serial].empty() ? facts[Fact::uuid] : facts[Fact::serial]),
-        escape(facts[Fact::model]), escape(place), chip.heard ? time_words(*chip.heard) : "",
+        escape(facts[Fact::model]), escape(place), chip.heard ? census_time_text(*chip.heard) : "",
         escape(cause));
   }
 

@@ -160,7 +160,7 @@ class InventoryMerger {
       if (fact == Fact::host && is_told_by_hosts) gpu.is_shown_twice = true;
       note(gpu, name_of(fact), value_of(gpu, fact), {std::string(said), place});
     } else if (known.empty() || (fact == Fact::host && said.size() > known.size())) {
-      // The longer name of a host says which machine it is if several have the short one.
+      // If several machines share a short host name, the longer name says which one it is.
       gpu.set(fact, place);
     }
   }

@@ -228,8 +228,8 @@ class JoiningMachines {
     return {std::string(host.host) + site, machine_of(mention).from};
   }
 
-  /// Reports a name that fits several machines. Whichever it is, it is not one more machine, and
-  /// its GPUs are among those that other lists count for the candidates.
+  /// Reports a name that fits several machines. It does not count as a further machine, and its
+  /// GPUs are taken to be among those that other lists count for the candidates.
   void settle(const AmbiguousHost& host) {
     Machine& machine = machine_of(host.mention);
     constexpr std::size_t shown_max = 8;

@@ -1,4 +1,5 @@
-// The work of inventory.h, inventory_print.h and list_file.h, without copying the lists' texts.
+// The functions of inventory.h, inventory_print.h and list_file.h for packed lists, whose texts are
+// not copied.
 #pragma once
 
 #include "daymark/base/bytes.h"
@@ -8,7 +9,8 @@
 
 namespace daymark::census {
 
-/// The members are those of Accelerator. Each fact is in the entry that it is `from`.
+/// The members are those of Accelerator. The value of each fact is stored in the entry that `from`
+/// names.
 struct PackedGpu {
   std::array<EntryIndex, fact_count> from{};
   std::uint16_t known = 0;  ///< It has one bit for each fact that has a value.

@@ -164,7 +164,7 @@ std::vector<Group> compare_together(const Reports& reports, const MeasurementLis
   return out;
 }
 
-/// The result of each dated report among those of its own file, which were made at about one time.
+/// Compares each dated report with the others in its file, which were made at about the same time.
 class FirmwareHistory {
  public:
   FirmwareHistory(std::span<const Report> reports, const MeasurementList& list) {
@@ -219,7 +219,7 @@ Match Member::match() const {
 evidence::Basis basis_of(const Group& group, const Member& member, const Report& report) {
   using enum evidence::Source;
   using evidence::Basis;
-  // Without a challenge, only whoever supplied the report says that it is current.
+  // Without a challenge, it is only self-reported that the report is current.
   const Basis proof =
       report.proof ? *report.proof : Basis::reported(third_party, Level::declared, {});
   if (!member.unlike_group.empty())

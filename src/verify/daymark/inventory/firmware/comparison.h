@@ -68,8 +68,8 @@ struct Group {
 [[nodiscard]] Report report_of(const stocktake::GpuResult& gpu, const std::string& name,
                                const std::string& file);
 
-/// Compares the reports that decide in each device's history, and all undated ones. `list` is empty
-/// if there is no other party's list. The result points into `reports`.
+/// Compares the reports that are not superseded in each device's history, and all undated ones.
+/// `list` is empty if there is no other party's list. The result points into `reports`.
 [[nodiscard]] std::vector<Group> compare(std::span<const Report> reports,
                                          const MeasurementList& list);
 

@@ -150,7 +150,7 @@ std::uint32_t stated_count(DescriptionTerms terms) {
   return 0;
 }
 
-/// Whatever stands between a model and a final "graphics card" describes the card.
+/// Any text between a model and a final "graphics card" describes the card.
 DescriptionTerms without_card_features(DescriptionTerms clause) {
   const auto model = std::ranges::find(clause, WordMeaning::model, &DescriptionTerm::meaning);
   if (model == clause.end() || clause.back().meaning != WordMeaning::accelerator) return clause;

@@ -1,4 +1,5 @@
-// Recognises the names of accelerator models in a text.
+// Splits the description of an item into words, looks up their meaning, and recognises the names of
+// accelerator models.
 #pragma once
 
 #include <cstddef>
@@ -10,8 +11,6 @@
 #include <vector>
 
 namespace daymark::census::internal {
-
-// Splits the description of an item into words, and looks up what they mean.
 
 /// Like fold_width(), but also applies to_nfc() and replaces punctuation outside ASCII. "×"
 /// becomes "*".

@@ -86,7 +86,7 @@ ItemKind NetboxCollector::kind_of(const NetboxObject& object, NetboxField field)
 }
 
 /// A role, part ID or name that says "riser" outweighs another that says "GPU". The description is
-/// free text and the bay is only a place, so they decide only if nothing else does.
+/// free text and the bay is only a position, so they decide only if nothing else does.
 bool NetboxCollector::is_accelerator(const NetboxObject& object) {
   using enum NetboxField;
   const ItemKind by_role = kind_of(object, role);
@@ -309,7 +309,7 @@ class NetboxResponseReader {
     if (!is_netbox_ && item.list != "errors") return refuse(errc::census_list, out_.list.file);
     if (item.list.empty() && item.at("count") == "0") return {};
     ++out_.summary.rows_read;
-    // An error response in place of a page has only the member "detail".
+    // An error response in place of a page has only the field "detail".
     const std::string_view error = item.at(item.list == "errors" ? "message" : "detail");
     out_.summary.skip(error.empty() ? SkipReason::unused : SkipReason::damaged, {item.line},
                       error.empty() ? item.at("display") : error);

@@ -42,8 +42,8 @@ struct ReadOptions {
   TableMapping mapping = {};  ///< What the user says about every table, beside the columns above.
   /// The mappings of an earlier result. If there are any, at least one must fit a table.
   std::vector<TableMapping> saved = {};
-  /// It is shown each table. If the view has readings, it returns the index of one, or else nothing
-  /// to stop with errc::census_readings.
+  /// Called for each table. If the view has readings, it returns the index of one, or nothing to
+  /// stop with errc::census_readings.
   std::function<std::optional<std::size_t>(const TableView&)> review = {};
   Language language = Language::english;  ///< Of the readings in that error.
   ZoneOffset time_zone = {};              ///< Of times that state none.

@@ -119,17 +119,18 @@ UnixMillis first_opening(const StocktakeResult& result) {
 
 void prove_dates(const ReaderChoices& reader, StocktakeResult& result) {
   const auto is_timed = [&](const GpuResult& one) {
-    // An untrusted beacon beside a trusted one must not choose the date.
+    // If a trusted beacon saw the answer, an untrusted one must not determine the date.
     const auto is_first = [&](const RoundTrip& trip) { return trip.time - one.time < minutes(10); };
     return one.timing && std::ranges::any_of(trusted_round_trips(*one.timing, reader), is_first);
   };
-  const bool is_readers = std::ranges::all_of(result.challenges, [&](const ChallengeSummary& one) {
-    return !one.is_scheduled && std::ranges::count(reader.challenges, one.digest) > 0;
-  });
-  // The other answers date the absence of a GPU.
-  const bool has_date = is_readers || std::ranges::any_of(result.accelerators, is_timed);
+  const bool trusts_challenges =
+      std::ranges::all_of(result.challenges, [&](const ChallengeSummary& one) {
+        return !one.is_scheduled && std::ranges::count(reader.challenges, one.digest) > 0;
+      });
+  // A missing GPU takes its date from the other answers.
+  const bool has_date = trusts_challenges || std::ranges::any_of(result.accelerators, is_timed);
   for (GpuResult& one : result.accelerators) {
-    one.is_date_proved = basis_of(one).shown() == 0 ? has_date : is_readers || is_timed(one);
+    one.is_date_proved = basis_of(one).shown() == 0 ? has_date : trusts_challenges || is_timed(one);
     // An untrusted beacon must not move a failed stocktake to before an earlier, good one.
     if (one.reason.code == errc::stocktake_early && !is_timed(one))
       one.time = first_opening(result);
@@ -150,7 +151,7 @@ void apply_reader_choices(const ReaderChoices& reader, StocktakeResult& result) 
 Basis basis_of(const GpuResult& one) {
   const Basis reported = Basis::reported(describer_of(one), one.level, one.time);
   const Basis differs = Basis::differs(describer_of(one), one.time);
-  // Only these two rest on what the device signed.
+  // Only these two reasons are based on what the device signed.
   if (one.reason.code == errc::stocktake_device_twice ||
       one.reason.code == errc::stocktake_other_model)
     return Basis::contradicted(one.signer == Signer::erot ? Source::erot : Source::chip, one.time);

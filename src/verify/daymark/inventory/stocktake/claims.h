@@ -27,17 +27,19 @@ struct ReaderChoices {
 /// Sets `location` and `is_date_proved` for each GPU.
 void apply_reader_choices(const ReaderChoices& reader, StocktakeResult& result);
 
-/// That it answered as the list describes it.
+/// The claim that the GPU answered as the list describes it.
 [[nodiscard]] evidence::Basis basis_of(const GpuResult& one);
-/// That it is the listed model. No certificate names a model, so this is at most reported.
+/// The claim that it is the listed model. No certificate names a model, so this is at most
+/// reported.
 [[nodiscard]] evidence::Basis model_basis_of(const GpuResult& one);
-/// That its firmware matches the maker's reference values.
+/// The claim that its firmware matches the maker's reference values.
 [[nodiscard]] evidence::Basis firmware_basis_of(const GpuResult& one);
-/// That it answered at the stated time.
+/// The claim that it answered at the stated time.
 [[nodiscard]] evidence::Basis time_basis_of(const GpuResult& one);
-/// That its own host is within the radius of its listed site, if the challenges give one.
+/// The claim that its host is within the radius of its listed site, if the challenges give one.
 [[nodiscard]] evidence::Basis site_basis_of(const GpuResult& one, const StocktakeResult& result);
-/// That its own host is in the zone that the reader asked about or, without one, in any region.
+/// The claim that its host is in the zone that the reader asked about or, without one, in any
+/// region.
 [[nodiscard]] evidence::Basis zone_basis_of(const GpuResult& one);
 
 /// True if the list names a site that could not be compared with the answer.

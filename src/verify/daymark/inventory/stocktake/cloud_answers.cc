@@ -31,7 +31,7 @@ std::vector<evidence::NvidiaEvidence> gpu_reports_in(const cvm::FoundAnswer& fou
 }
 
 bool has_unreadable_quote(const Result<cvm::FoundAnswer>& found, ByteView content) {
-  // A member that is just called "quote" may be a quotation, or a TPM's.
+  // A field that is just called "quote" may be a quotation, or a TPM quote.
   const auto is_claimed = [](const cvm::EvidenceGroup& one) {
     return !one.quote_path.empty() && (!one.devices.empty() || !one.quote_path.ends_with(".quote"));
   };

@@ -10,10 +10,10 @@
 //   check_answer.cc     verifies one answer, with check_location.cc for its beacon receipts
 //   cloud_answers.cc    verifies the answers of GPU clouds, once all collateral has been read
 //   image/machines.cc   chooses one answer for each machine that booted the audit image
-//   merge_answers.cc    merges repeated answers from the same host
-//   merge_answers.cc  finds a key, serial, chassis or TPM that is in two locations
-//   compare_list.cc     compares each GPU with the list and with the previous result
-//   compare_list.cc      assigns GPUs to rows and reports the remaining rows as missing
+//   merge_answers.cc    merges repeated answers from the same host, and finds a key, serial,
+//                       chassis or TPM that is in two locations
+//   compare_list.cc     compares each GPU with the list and with the previous result, assigns GPUs
+//                       to rows, and reports the remaining rows as missing
 //   claims.cc           finds each host's region, and the dates that the reader can trust
 //
 // A contradiction is always based on something that was signed or stated, never on a delay: a short

@@ -31,7 +31,7 @@ double circle_km(const GpuResult& one) {
   return one.location->circle ? one.location->circle->radius_km : 0;
 }
 
-/// Groups that speak against the reader's zone come first, and then the largest.
+/// Groups that contradict the reader's zone come first, and then the largest.
 std::vector<RegionGroup> region_groups_of(const StocktakeResult& result) {
   using Key = std::tuple<std::string, geo::Verdict, std::vector<geo::Verdict>,
                          std::vector<locate::EvidenceDoubt>>;

@@ -32,7 +32,7 @@ std::shared_ptr<const locate::Location> location_with_firmware(const GpuResult& 
   return out;
 }
 
-/// A measurement from before a declared move contradicts nobody.
+/// A measurement from before a declared move is not a contradiction.
 void mark_declared_move(const std::string& name, const evidence::DeviceHistory& history,
                         Sighting& one) {
   if (!one.location || !basis_of(*one.location).is_adverse() ||
@@ -62,7 +62,8 @@ const locate::Location* deciding_location(const std::string& name, std::span<con
   return out;
 }
 
-/// A measurement that speaks against a device follows its key to a new serial.
+/// If a device's key later signs for a new serial, an adverse measurement applies to that serial
+/// too.
 void follow_relabelled(const evidence::DeviceHistory& history,
                        std::map<std::string, std::vector<Sighting>>& sightings) {
   std::vector<std::pair<std::string, Sighting>> moved;
@@ -78,7 +79,7 @@ void follow_relabelled(const evidence::DeviceHistory& history,
     sightings[name].push_back(std::move(one));
 }
 
-/// A measurement that spoke against the zone stays visible after a later one has cleared it.
+/// A measurement that contradicted the zone stays visible after a later one has cleared it.
 void note_superseded(std::span<const Sighting> all, locate::Location& current) {
   const auto is_against = [](const Sighting& one) {
     return one.location && basis_of(*one.location).is_adverse();

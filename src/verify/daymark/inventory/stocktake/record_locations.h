@@ -21,9 +21,9 @@ struct RecordLocations {
 };
 
 /// Verifies each of `options.files` as a record, and returns one location for each GPU, sorted by
-/// name. It is the one that decides in the GPU's history. The location is unknown if the newest
-/// record does not show the GPU, or no beacon measured its own host. `options.reader` must have
-/// place names. Errors: errc::stocktake_record, and those of compare_files.
+/// name. The GPU's history determines which of its locations that is. The location is unknown if
+/// the newest record does not show the GPU, or no beacon measured its own host. `options.reader`
+/// must have place names. Errors: errc::stocktake_record, and those of compare_files.
 [[nodiscard]] Outcome<RecordLocations> locate_in_records(CompareFilesOptions options,
                                                          UnixMillis now);
 

@@ -30,8 +30,6 @@ std::string level_text(Level level) {
   return fmt::format("L{}", static_cast<unsigned>(level));
 }
 
-// The part of a result's JSON that describes the machines of an image audit.
-
 using nlohmann::json;
 using nlohmann::ordered_json;
 

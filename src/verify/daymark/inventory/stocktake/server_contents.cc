@@ -50,8 +50,8 @@ bool was_missed_by_image(const GpuResult& one) {
   return one.reason.code == errc::image_gpu_absent;
 }
 
-/// Whatever speaks against the server stays. If the image missed a listed GPU there, it could be
-/// this one.
+/// Marks the GPU as missing, but keeps an adverse location of its server. If the audit image found
+/// a listed GPU absent there, it could be this one.
 void mark_unidentified(GpuResult& one, bool is_one_absent) {
   if (!zone_basis_of(one).is_adverse() && one.reason.code != errc::stocktake_outside)
     one.location.reset();

@@ -1,4 +1,5 @@
-// The account as JSON and as text.
+// Prints an account as JSON and as text, with the remarks that a reader needs in order to rely on
+// it.
 #include <algorithm>
 #include <cmath>
 #include <map>

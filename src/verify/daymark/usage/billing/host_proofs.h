@@ -16,7 +16,8 @@ class HostProofs {
   /// records, and those of usage::verify_usage_proof.
   [[nodiscard]] Outcome<void> add(std::string name, std::vector<Byte> file);
 
-  /// The result is fit for Scope::exports. Where proofs overlap, the one that begins first counts.
+  /// The result can be used as Scope::exports. Where proofs overlap, the one that begins first
+  /// counts.
   [[nodiscard]] std::vector<Export> exports_within(const TimeRange& range) const;
 
   /// Returns what verify_excerpt() needs for one of those exports, or nothing if the account has no
@@ -24,7 +25,7 @@ class HostProofs {
   [[nodiscard]] Result<std::vector<Byte>> excerpt(const Export& source, const TimeRange& counted,
                                                   const std::optional<std::string>& account);
 
-  /// Such as "node1.proof: gpu0", for each GPU of which no excerpt was wanted.
+  /// Returns a text such as "node1.proof: gpu0" for each GPU of which no excerpt was requested.
   [[nodiscard]] std::vector<std::string> unused() const;
 
  private:

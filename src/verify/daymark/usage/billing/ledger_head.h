@@ -14,9 +14,8 @@ namespace daymark::billing {
 
 inline constexpr std::size_t scope_size_max = std::size_t{1} << 20U;
 
-/// A stretch of one GPU's ledger that is taken from a host's usage proof
-/// (usage/disclosure/disclosure.h). It counts only after the last time that the GPU's summaries
-/// have.
+/// A range of one GPU's ledger that is taken from a host's usage proof
+/// (usage/disclosure/disclosure.h). It counts only after the end of the GPU's summaries.
 struct Export {
   ChipId chip;
   TimeRange time;                  ///< The proof shows every record of this time.
@@ -24,7 +23,7 @@ struct Export {
   Digest ledger{};                 ///< The root of the ledger that the GPU signed.
 };
 
-/// What a statement is about.
+/// The period and the exports that a statement covers.
 struct Scope {
   Period period;
   UnixMillis until;                  ///< The end of the period, or the present if that is earlier.
@@ -67,7 +66,8 @@ struct CharterLine {
 /// How well the summaries cover the time of one or more GPUs in the fleet.
 struct Coverage {
   std::uint64_t gpus = 0;
-  /// The GPUs whose summaries are not all there, or end before the scope and their departure.
+  /// The number of GPUs whose summaries are incomplete, or end before both the end of the scope and
+  /// the GPU's departure.
   std::uint64_t unfinished = 0;
   Millis in_fleet;
   Millis unmetered;

@@ -17,7 +17,7 @@ inline constexpr std::string_view proof_magic =
     "daymark-usage-statement-v1";
 inline constexpr std::size_t proof_item_max = std::size_t{192} << 20U;
 
-// The items view the bytes that they were read from or will be written from.
+// The items are views into the bytes that they were read from or will be written from.
 
 struct ProofHeader {
   ByteView scope;

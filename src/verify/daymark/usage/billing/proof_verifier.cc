@@ -89,7 +89,7 @@ void for_each_index(std::size_t count, const std::function<void(std::size_t)>& w
   do_part(0);
 }
 
-/// What can be verified of a GPU without regard to the others.
+/// The result of the checks on one GPU that do not depend on the other GPUs.
 struct VerifiedGpu {
   Member member;
   std::vector<HashedHead> heads;
@@ -296,7 +296,8 @@ class ProofVerifier::State {
     return {};
   }
 
-  /// The commitment names the first charter, so the newest one vouches for the whole line.
+  /// The commitment names the first charter, so verifying it under the newest one covers all
+  /// amendments.
   Result<void> verify_logged(std::string_view log_proof) {
     const order::Charter& charter = newest_charter();
     const std::vector<Byte> entry =

@@ -9,8 +9,8 @@
 
 namespace daymark::billing {
 
-/// A statement whose every figure a GPU has signed and the fleet's log has committed to. Whose
-/// fleet that is remains the reader's question: compare Statement::charters with a trusted
+/// A statement in which every value is signed by a GPU and committed to in the fleet's log. The
+/// caller must still check which fleet it is, by comparing Statement::charters with a trusted
 /// fingerprint.
 class ProvenStatement {
  public:

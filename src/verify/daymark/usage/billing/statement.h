@@ -84,7 +84,7 @@ struct GpuGap {
       {};  ///< Empty if the GPU has no summary in the period.
 };
 
-/// What a reader wants from a proof.
+/// Selects what is computed from a proof.
 struct StatementRequest {
   std::vector<std::vector<Column>> tables;  ///< A table without columns gets the default ones.
   const PriceList* prices = nullptr;

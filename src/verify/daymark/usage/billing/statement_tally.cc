@@ -25,7 +25,7 @@ StatementTally::StatementTally(const StatementRequest& request, Statement& out)
 
 void StatementTally::begin_gpu(const Member& member, std::span<const HashedHead> days) {
   gpu_ = name_of(member);
-  // A replacement has the name of the GPU before it, and two hosts can have the same name.
+  // A replacement GPU has the name of its predecessor, and two hosts can have the same name.
   if (!gpu_names_.insert(gpu_).second)
     gpu_ += " (" + to_hex(crypto::chip_id(member.key).view()).substr(0, 8) + ")";
   model_ = sanitise(member.model);
@@ -43,12 +43,12 @@ void StatementTally::begin_gpu(const Member& member, std::span<const HashedHead>
   }
   if (out_.account) return;
   if (coverage.unmetered != Millis{}) add_to_tables(State::unmetered, {}, {{coverage.unmetered}});
-  // The shares take their time out of this.
+  // All time starts as unmetered, and each share is subtracted from it.
   for (std::size_t day = 0; day < out_.days.size(); ++day)
     out_.days[day].add({{}, {}, out_.scope.period.range_of(day).within(in_fleet_).length()});
 }
 
-/// The shares of one time are rounded separately, so a cut through them can be off by milliseconds.
+/// Concurrent shares are rounded separately, so splitting them can be off by milliseconds.
 void StatementTally::add_share(const Share& share, std::vector<Use>& by_job) {
   const std::vector<Midnight>& midnights = out_.scope.period.midnights;
   for (TimeRange left = share.time.within(in_fleet_); !left.empty();) {

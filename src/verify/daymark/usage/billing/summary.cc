@@ -128,7 +128,8 @@ Result<TimeRange> read_range(cbor::Reader& in, const TimeRange& within) {
   return TimeRange{within.start + offset, within.start + offset + length};
 }
 
-/// The held and the known time are written as what they lack, which is usually nothing.
+/// The held and the known time are written as the difference from their maximum, which is usually
+/// 0.
 void put_share(const Share& share, UnixMillis hour, cbor::Writer& out) {
   const Use& use = share.use;
   out.open_array(share.hidden ? hidden_share_items : shown_share_items);

@@ -81,7 +81,7 @@ inline constexpr std::uint64_t share_amount_max = std::uint64_t{1} << 40U;
   return {start, start + hours(1)};
 }
 
-/// What a job, or nobody, used. Operations are in units of 10^12. Sums stop at their maximum.
+/// The usage of a job, or of free time. Operations are in units of 10^12. Sums saturate.
 struct Use {
   Millis held;
   std::uint64_t joules = 0;
@@ -119,11 +119,11 @@ struct Hour {
 
 using Hours = std::array<Hour, hours_per_day>;
 
-/// Everything about a day that names no job.
+/// The part of a day's summary that has no information about jobs.
 struct SummaryHead {
   ChipId chip;
   Day day = 0;
-  /// The GPU will report nothing more that is earlier. It lies within the day or at its end.
+  /// The GPU will report no more usage before this time. It lies within the day or at its end.
   UnixMillis until;
   /// `until` and the hash of the GPU's previous summary. They are zero if there is none.
   UnixMillis previous_until;
@@ -142,7 +142,7 @@ struct HashedHead {
   Digest hash{};
 };
 
-/// A whole summary, as only its host has it.
+/// A complete summary, which only its host has.
 struct Summary {
   SummaryHead head;
   std::vector<Label> labels;

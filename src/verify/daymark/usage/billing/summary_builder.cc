@@ -27,8 +27,8 @@ struct MeterInterval {
   }
 };
 
-/// The record of a refusal or an opening takes its millisecond from the record after it, which gets
-/// it back here.
+/// The record of a refused attempt or an opened gate takes one millisecond from the next record.
+/// This function gives that millisecond back.
 std::vector<MeterInterval> meter_intervals_of(const SummaryInput& input) {
   constexpr Millis record_length_max = days(31);
   std::vector<MeterInterval> out;
@@ -212,7 +212,7 @@ std::vector<Summary> extend_summaries(std::optional<Summary> latest, const Summa
   SummaryBuilder builder(std::move(latest), input);
   for (const MeterInterval& interval : intervals)
     builder.add(interval, limit);
-  // After an outage, this tells at once that the hours before the first new record are over.
+  // After an outage, this closes the hours before the first new record immediately.
   builder.advance_to(std::max(limit, input.closed_until.value_or(limit)));
   return std::move(builder).finish();
 }

@@ -9,7 +9,7 @@
 
 namespace daymark::billing {
 
-/// It views the response.
+/// Contains views into the response.
 struct SummaryPage {
   struct Gpu {
     ByteView member;

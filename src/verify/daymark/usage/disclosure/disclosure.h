@@ -1,5 +1,5 @@
-// Usage records in one file, with the proof that the ledgers which their chips signed count them:
-// for somebody who has nothing but the file (PROTOCOL §10).
+// A usage proof contains usage records, with the proof that they are in the ledgers that their GPUs
+// signed. It can be verified without any other file (PROTOCOL §10).
 //
 //   file   = [1, month, [chip…], [label…]]
 //   chip   = [name, public key, attestation, parts]
@@ -9,8 +9,9 @@
 //   label  = [job id, salt, name, user, account, partition]
 //          / [extension id, seed, "", program, "", ""]
 //
-// The parts are the chip's ledger from left to right: the records that are shown, and the fewest
-// subtrees that hold the others. Of these it tells number and sums, as a path in the ledger does.
+// The parts are the GPU's ledger from left to right: the records that are shown, and the fewest
+// subtrees that contain the others. For each subtree, the file discloses the number of records and
+// their sums, as a Merkle path in the ledger does.
 #pragma once
 
 #include <cstdint>
@@ -26,47 +27,47 @@
 
 namespace daymark::usage {
 
-/// All records that a chip counted, and its word for it.
+/// All records of a GPU's ledger, with its attestation of that ledger.
 struct AttestedRecords {
   ChipRecords chip;
   crypto::PublicKey key;
-  std::vector<Byte> attestation;  ///< by this key, of `chip.ledger`
-  /// Where the records begin in the middle of the ledger: the ledger before them, as SumTree::save
-  /// writes it.
+  std::vector<Byte> attestation;  ///< Of `chip.ledger`, signed by `key`.
+  /// If the records begin in the middle of the ledger, this is the ledger before them, as
+  /// SumTree::save writes it.
   std::vector<Byte> ledger_before = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Some of them.
+/// The records that a proof discloses.
 struct ShownRecords {
   const AttestedRecords* from = nullptr;
-  std::vector<std::size_t> places;  ///< ascending
+  std::vector<std::size_t> places;  ///< Indices, in ascending order.
 };
 
-/// The file. `month` says what the records were chosen for; empty: for no month. Errors:
-/// errc::ledger_not_counted where the records of a chip are not those that it attested.
+/// Returns the proof file. `month` is the month for which the records were selected, or empty.
+/// Errors: errc::ledger_not_counted if a GPU's records are not those that it attested.
 [[nodiscard]] Result<std::vector<Byte>> print_usage_proof(std::span<const ShownRecords> chips,
                                                           const std::string& month,
                                                           const JobLabels& labels);
 
-/// Records that a chip counted between those that are shown.
+/// A run of ledger records that is hidden between the shown ones.
 struct HiddenRecords {
-  std::size_t place = 0;  ///< of the shown record behind them
+  std::size_t place = 0;  ///< The index of the next shown record.
   std::uint64_t count = 0;
 };
 
 /// What one chip's signature covers.
 struct ProvenRecords {
-  ChipRecords chip;  ///< with the records that are shown alone
+  ChipRecords chip;  ///< It has only the shown records.
   ChipId id;
-  Level level = Level::declared;  ///< of the chip's signature
-  UnixMillis as_of;               ///< the attestation was made at this time or later
+  Level level = Level::declared;  ///< The level of the GPU's signature.
+  UnixMillis as_of;               ///< The attestation was made at this time or later.
   std::vector<HiddenRecords> hidden;
 
-  /// Whether no hidden record began in this month; without one, whether none is hidden. Rests on
-  /// the order of time in which a chip counts.
+  /// True if no hidden record began in this month or, without a month, if none is hidden. This
+  /// relies on the ledger being in chronological order.
   [[nodiscard]] bool is_complete(const std::optional<Month>& month) const;
 
-  /// The chip can count no more records that begin before this time.
+  /// The GPU can add no more records that begin before this time.
   [[nodiscard]] UnixMillis covered_until() const;
 };
 
@@ -76,16 +77,16 @@ struct UsageProof {
   JobLabels labels;  ///< The name is signed. The other fields are signed if is_bound() is true.
 };
 
-/// Largest file: fifteen million records.
+/// The maximum file size, which is enough for fifteen million records.
 inline constexpr std::size_t usage_proof_max = std::size_t{2} << 30U;
 
-/// Verifies everything in the file, in which each chip stands once. Whose keys sign is the reader's
-/// question: compare the ids. Errors: errc::usage_proof_form, errc::usage_proof_chip,
-/// errc::usage_proof_order, errc::ledger_not_counted, errc::usage_proof_empty, those of
+/// Verifies the whole file, in which each GPU may appear only once. The caller must compare the
+/// chip IDs with those that it trusts. Errors: errc::usage_proof_form, errc::usage_proof_chip,
+/// errc::usage_proof_order, errc::ledger_not_counted, errc::usage_proof_empty, and those of
 /// governor::verify_attestation, parse_record and check_plausible.
 [[nodiscard]] Result<UsageProof> verify_usage_proof(ByteView file);
 
-/// The lines that the proven records give, with what is shown of each chip. Errors:
+/// Adds up the proven records into a statement, with the coverage of each GPU. Errors:
 /// errc::ledger_overflow.
 [[nodiscard]] Result<Statement> state_proof(const UsageProof& proof,
                                             const StatementOptions& options);

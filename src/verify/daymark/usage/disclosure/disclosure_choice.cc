@@ -9,8 +9,8 @@ namespace daymark::usage {
 
 namespace {
 
-/// Whether `asked` is `name` or one of those joined in it.
-bool bears(std::string_view name, std::string_view asked) {
+/// True if `asked` is `name`, or one of the parts of `name` that are joined by '+'.
+bool matches_job_name(std::string_view name, std::string_view asked) {
   if (name == asked) return true;
   while (!name.empty()) {
     const std::size_t end = std::min(name.find('+'), name.size());
@@ -24,7 +24,8 @@ bool is_job(const JobId& job, const std::string& asked, const JobLabels& labels)
   if (asked.empty()) return true;
   if (job == JobId{}) return false;
   const auto label = labels.find(job);
-  return to_hex(job.view()) == asked || (label != labels.end() && bears(label->second.name, asked));
+  return to_hex(job.view()) == asked ||
+         (label != labels.end() && matches_job_name(label->second.name, asked));
 }
 
 JobLabel fields_shown(const JobLabel& label, const StatementOptions& options) {

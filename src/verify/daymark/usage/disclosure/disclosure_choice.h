@@ -1,4 +1,4 @@
-// Which records are disclosed.
+// Selects the records and labels that a usage proof discloses.
 #pragma once
 
 #include <optional>
@@ -9,24 +9,24 @@
 
 namespace daymark::usage {
 
-/// What a record must meet; what is left empty is met by all.
+/// A filter for records. An empty field matches all records.
 struct RecordChoice {
   std::string chip;
-  std::string job;  ///< its name, one of the names in it, or its id in hexadecimal
+  std::string job;  ///< The job's name, one part of that name, or its ID in hexadecimal.
   std::optional<Month> month;
-  std::vector<std::uint64_t> numbers;  ///< places in the chip's ledger, from 0
+  std::vector<std::uint64_t> numbers;  ///< Indices in the GPU's ledger, from 0.
 };
 
 [[nodiscard]] ShownRecords choose_records(const AttestedRecords& from, const RecordChoice& choice,
                                           const JobLabels& labels);
 
-/// The records of a month with the one before and the one after: they prove that no other was
-/// counted in it. Without a month, all.
+/// Selects the records of a month, and one record on each side to prove that none is left out.
+/// Without a month, it selects all records.
 [[nodiscard]] ShownRecords choose_whole_month(const AttestedRecords& from,
                                               const std::optional<Month>& month);
 
-/// The labels of jobs that the chosen records of this month name, as far as a statement by these
-/// options shows them.
+/// Returns the labels of the jobs in the selected records of this month, with only the fields that
+/// a statement with these options shows.
 [[nodiscard]] JobLabels labels_shown(std::span<const ShownRecords> chips,
                                      const StatementOptions& options, const JobLabels& labels);
 

@@ -1,4 +1,4 @@
-// What writer and reader of disclosures share.
+// The parts of the usage proof format that its writer and its verifier share.
 #pragma once
 
 #include <limits>
@@ -12,13 +12,13 @@ namespace daymark::usage::internal {
 
 inline constexpr std::uint64_t proof_version = 1;
 
-/// What a ledger has room for.
+/// The capacity of a ledger.
 inline constexpr std::uint64_t records_most = (std::uint64_t{1} << ledger::SumTree::height_max) - 1;
 
-/// Whether a record was plausible the chip has ruled, which knows its peak.
+/// Disables the plausibility check. The GPU has already made it, and only the GPU knows its peak.
 inline constexpr ledger::Peak any_peak{{std::numeric_limits<std::uint64_t>::max()}};
 
-/// A subtree as the ledger that it would be alone.
+/// A hidden subtree is encoded as the head of a ledger that has only its records.
 inline constexpr auto hidden_layout = cbor::layout<ledger::Head>(
     cbor::items(6), DAYMARK_MEMBER(ledger::Head, size.value), DAYMARK_MEMBER(ledger::Head, root),
     DAYMARK_MEMBER(ledger::Head, totals.ops_low.value),
@@ -26,7 +26,7 @@ inline constexpr auto hidden_layout = cbor::layout<ledger::Head>(
     DAYMARK_MEMBER(ledger::Head, totals.joules.value),
     DAYMARK_MEMBER(ledger::Head, totals.chip_millis.value));
 
-/// Keeps what is written.
+/// Collects the output in memory.
 class ByteSink final : public cbor::Sink {
  public:
   [[nodiscard]] Result<void> take(ByteView piece) override {

@@ -13,7 +13,7 @@ namespace daymark::usage::internal {
 
 namespace {
 
-/// Where a thread takes longer to start than the work of so many records.
+/// For fewer records than this, starting a thread takes longer than the work.
 constexpr std::size_t small = std::size_t{1} << 16U;
 constexpr std::size_t threads_most = 16;
 
@@ -29,7 +29,7 @@ auto start_part(Work work, [[maybe_unused]] bool is_large) {
 #endif
 }
 
-/// What stands in the parts, records still encoded.
+/// The parts of a ledger, with its records still encoded.
 struct EncodedParts {
   std::vector<ByteView> records;
   std::vector<HiddenTree> hidden;
@@ -74,7 +74,7 @@ Result<void> read_records(std::span<const ByteView> encoded, const ChipId& chip,
   return ok();
 }
 
-/// The same in pieces, on all processors.
+/// Parses the records in pieces, on all processors.
 Result<void> read_shared(std::span<const ByteView> encoded, const ChipId& chip,
                          std::span<ledger::UsageRecord> out) {
   const std::size_t piece = std::max(small, encoded.size() / threads_most + 1);
@@ -105,9 +105,9 @@ class PartTree {
  public:
   explicit PartTree(const LedgerParts& parts) : parts_(parts) {}
 
-  /// The root of `count` records from `begin` on.
+  /// Returns the root of the `count` records that start at `begin`.
   [[nodiscard]] Result<ledger::Node> root(std::uint64_t begin, std::uint64_t count) const {
-    // Of the hidden subtrees that begin here or before, the last.
+    // Find the last hidden subtree that starts at or before `begin`.
     const auto next = std::ranges::upper_bound(parts_.hidden, begin, {}, &HiddenTree::begin);
     static constexpr HiddenTree none{};
     const HiddenTree& hidden = next == parts_.hidden.begin() ? none : *std::prev(next);

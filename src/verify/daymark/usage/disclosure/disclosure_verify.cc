@@ -52,7 +52,7 @@ Result<void> read_label(cbor::Reader& in, JobLabels& out) {
   for (std::string* const text : {&label.name, &label.user, &label.account, &label.partition}) {
     DAYMARK_TRY(*text, in.read_text(proof_text_max));
   }
-  // A label may tell whose a job was and keep its name.
+  // A label may disclose the owner of a job and withhold its name.
   if (!label.name.empty() && job_id(label) != job) return fail(errc::usage_proof_form);
   out.insert_or_assign(job, std::move(label));
   return ok();

@@ -16,7 +16,7 @@ using internal::ByteSink;
 
 constexpr std::size_t piece_size = std::size_t{1} << 16U;
 
-/// Runs `write` on a writer without an end.
+/// Runs `write` on a writer of unlimited size, and returns the bytes.
 template <class Write>
 Result<std::vector<Byte>> written(Write write) {
   std::vector<Byte> room(piece_size);
@@ -27,7 +27,8 @@ Result<std::vector<Byte>> written(Write write) {
   return std::move(out.bytes);
 }
 
-/// Root and sums of records as a tree of their own: that of the subtree which they fill.
+/// Returns the root and sums of a tree of `records`. If `before` is not empty, they are appended to
+/// that saved ledger.
 Result<ledger::Head> head_of(std::span<const ledger::UsageRecord> records, ByteView before = {}) {
   ledger::SumTree tree(internal::any_peak);
   if (!before.empty()) DAYMARK_CHECK(tree.restore(before, internal::any_peak));
@@ -53,7 +54,7 @@ class PartWriter {
         first_(shown.from->chip.ledger.size.value - records_.size()),
         out_(out) {}
 
-  /// The records of the ledger from `begin` to before `end`, which fill one subtree.
+  /// Writes the records from `begin` up to but not including `end`, which fill one subtree.
   Result<void> put(std::size_t begin, std::size_t end) {
     if (end <= first_) return put_before(begin, end);
     if (begin >= first_) {
@@ -68,8 +69,9 @@ class PartWriter {
   }
 
  private:
-  /// A saved ledger holds its size and one subtree for each bit of it. Whatever lies wholly before
-  /// the first record, and is not within a larger such span, is one of these or all of them.
+  /// Writes a hidden subtree that precedes the first record. A saved ledger contains its size and
+  /// one subtree for each set bit of that size, and the range is either one of these subtrees or
+  /// all of them.
   Result<void> put_before(std::size_t begin, std::size_t end) {
     constexpr std::size_t size_bytes = sizeof(std::uint64_t);
     constexpr std::size_t node = ledger::SumTree::node_size;
@@ -93,7 +95,7 @@ class PartWriter {
   std::span<const ledger::UsageRecord> records_;
   std::span<const std::size_t> places_;
   ByteView before_;
-  std::size_t first_;  ///< the place of the first record in the ledger
+  std::size_t first_;  ///< The index of the first record in the ledger.
   cbor::Writer& out_;
 };
 

@@ -16,7 +16,7 @@ bool begins_name(char c) {
   return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || c == '_' || c == ':';
 }
 
-/// What is left of a line. Each `take` removes what it returns.
+/// The unparsed rest of a line. Each `take` function consumes what it returns.
 class MetricCursor {
  public:
   explicit MetricCursor(std::string_view line) : rest_(line) {}
@@ -34,7 +34,7 @@ class MetricCursor {
     return true;
   }
 
-  /// Empty where there is none.
+  /// Returns an empty string if no name follows.
   [[nodiscard]] std::string_view take_name() {
     skip_space();
     const bool begins = !rest_.empty() && begins_name(rest_.front());
@@ -43,7 +43,7 @@ class MetricCursor {
     return take_first(static_cast<std::size_t>(end - rest_.begin()));
   }
 
-  /// What stands between quotes; none where they do not open or close.
+  /// Returns the text between quotes, or nothing if either quote is missing.
   [[nodiscard]] std::optional<std::string_view> take_quoted() {
     if (!take('"')) return std::nullopt;
     std::size_t end = 0;
@@ -55,7 +55,7 @@ class MetricCursor {
     return out;
   }
 
-  /// A number with white space or the end behind it.
+  /// The number must be followed by white space or the end of the line.
   [[nodiscard]] std::optional<double> take_number() {
     skip_space();
     return metric_number(take_first(std::min(rest_.find_first_of(" \t"), rest_.size())));
@@ -71,7 +71,7 @@ class MetricCursor {
   std::string_view rest_;
 };
 
-/// What stands between the braces; the opening one is taken.
+/// Parses the labels between the braces. The caller has consumed the opening brace.
 bool take_labels(MetricCursor& cursor, std::vector<MetricLabel>& out) {
   while (!cursor.take('}')) {
     const std::string_view name = cursor.take_name();

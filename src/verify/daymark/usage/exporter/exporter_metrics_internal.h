@@ -14,27 +14,26 @@ namespace daymark::usage::internal {
 
 struct MetricLabel {
   std::string_view name;
-  std::string_view value;  ///< with its escapes
+  std::string_view value;  ///< Still escaped.
 };
 
 /// Views into the line it was read from.
 struct MetricLine {
   std::string_view name;
   std::vector<MetricLabel> labels;
-  double value = 0;            ///< NaN and infinities included
-  std::optional<double> time;  ///< milliseconds, or in OpenMetrics seconds, since 1970
+  double value = 0;            ///< May be NaN or infinite.
+  std::optional<double> time;  ///< Since 1970, in milliseconds (OpenMetrics: seconds).
 
-  /// The value of a label, with its escapes; empty where there is none.
+  /// Returns the escaped value of a label, or an empty string if there is no such label.
   [[nodiscard]] std::string_view label(std::string_view wanted) const;
 };
 
-/// Times are below this: in nanoseconds since 1970, the smallest unit that one may have.
+/// The upper bound on a time since 1970 in nanoseconds, which is the smallest accepted unit.
 inline constexpr double metric_time_end = 1e19;
 
-/// A whole text as a number: "1.5", "+Inf", "NaN".
+/// Parses the whole text as a number, such as "1.5", "+Inf" or "NaN".
 [[nodiscard]] std::optional<double> metric_number(std::string_view text);
 
-/// Most labels of one line.
 inline constexpr std::size_t metric_labels_max = 128;
 
 /// False for a blank line and a comment. Errors: errc::exporter_form.
@@ -43,7 +42,7 @@ inline constexpr std::size_t metric_labels_max = 128;
 /// Reads only what follows the labels: the value and the time. Returns false if it is malformed.
 [[nodiscard]] bool read_metric_value(std::string_view text, MetricLine& out);
 
-/// A label's value as it was meant: \\, \" and \n are one character.
+/// Unescapes a label's value: \\, \" and \n each become one character.
 [[nodiscard]] std::string unescaped(std::string_view value);
 
 struct GpuMetric {

@@ -19,24 +19,24 @@
 
 namespace daymark::usage {
 
-/// Largest page, in bytes.
+/// The maximum size of a page, in bytes.
 inline constexpr std::size_t exporter_page_max = std::size_t{16} << 20U;
 
-/// One GPU as a page tells of it.
+/// The metrics and labels of one GPU on a page.
 struct ExporterChip {
-  std::string uuid;                ///< empty where the page has none
-  std::string model;               ///< as the driver calls it; may be empty
-  std::string host;                ///< may be empty
-  std::optional<UnixMillis> time;  ///< none where the page has no times, as an exporter's own
-  /// `gpu` is the exporter's number, or a free one where two machines use the same; `at` is zero.
+  std::string uuid;                ///< Empty if the page has none.
+  std::string model;               ///< The driver's name for it. May be empty.
+  std::string host;                ///< May be empty.
+  std::optional<UnixMillis> time;  ///< Not set if the page has no timestamps, as is usual.
+  /// `gpu` is the exporter's index, or an unused one if two machines have the same. `at` is zero.
   Sample sample;
   /// The PCI address as the exporter spells it, or empty.
   std::string pci = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// The GPUs in the order in which the page names them; none for a page of other metrics. Of values
-/// given twice the first counts. Errors, with the first byte of the line: errc::exporter_form,
-/// errc::telemetry_size.
+/// Returns the GPUs in the order of their first mention, or none if the page has only other
+/// metrics. If a value appears twice, the first is used. Errors, with the offset of the line:
+/// errc::exporter_form, errc::telemetry_size.
 [[nodiscard]] Result<std::vector<ExporterChip>> parse_exporter_page(std::string_view page);
 
 }  // namespace daymark::usage

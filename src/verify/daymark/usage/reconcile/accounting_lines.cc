@@ -304,8 +304,8 @@ bool AccountingLines::may_have_lost_gpus(AccountingColumn column,
   return !is_sorted || !list.substr(list.rfind(',') + 1).starts_with("node=");
 }
 
-/// Editors also remove the last line feed, so this is no proof of damage.
-void AccountingLines::note_open_figure() {
+/// Editors also remove the last line feed, so its absence does not prove damage.
+void AccountingLines::note_unterminated_value() {
   using enum AccountingColumn;
   constexpr std::array figures{elapsed_seconds, AccountingColumn::elapsed, joules, rounded_joules};
   const auto is_last = [this](AccountingColumn column) { return place(column) == width_ - 1; };
@@ -323,7 +323,7 @@ Outcome<std::optional<AccountingLine>> AccountingLines::next() {
     }
     const auto line = rows_.cells().size() == width_ ? parse_line() : std::unexpected(id_column());
     if (line) {
-      note_open_figure();
+      note_unterminated_value();
       return *line;
     }
     if (line.error() == id_column()) {
@@ -347,7 +347,7 @@ std::expected<std::optional<double>, AccountingColumn> AccountingLines::figure(
     AccountingColumn column) const {
   const std::string_view text = cell(column);
   if (is_missing_value(text)) return std::nullopt;
-  // Slurm writes plain digits, so 93.784 and 93,784 are a spreadsheet's rendering of anything.
+  // Slurm writes plain digits, so 93.784 and 93,784 come from a spreadsheet and are ambiguous.
   const std::size_t mark = text.find_first_of(".,");
   const bool is_ambiguous = mark != std::string_view::npos && mark + 4 == text.size();
   const std::optional<std::uint64_t> out = read_whole_number(text);

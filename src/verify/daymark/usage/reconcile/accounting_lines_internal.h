@@ -35,7 +35,7 @@ enum class AccountingColumn : std::size_t {
   count
 };
 
-/// The figures of a job or a step. The views are valid until the next line is read.
+/// The values of a job or a step. The views are valid until the next line is read.
 struct AccountingLine {
   std::string_view job;
   std::string_view step;  ///< What follows the dot in "7.batch" or "7.0".
@@ -92,8 +92,8 @@ class AccountingLines {
   /// True if the file ends within `column`, a list of resources, and GPUs may be missing from it.
   [[nodiscard]] bool may_have_lost_gpus(AccountingColumn column, const AccountingLine& line) const;
   /// Adds a note if the file ends within a time or an energy, which may thus lack digits.
-  void note_open_figure();
-  /// Returns the figures, or the column that is invalid.
+  void note_unterminated_value();
+  /// Returns the values, or the column that is invalid.
   [[nodiscard]] std::expected<AccountingLine, AccountingColumn> parse_line() const;
   [[nodiscard]] std::expected<std::optional<double>, AccountingColumn> figure(
       AccountingColumn column) const;

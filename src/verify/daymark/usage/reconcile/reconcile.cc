@@ -113,7 +113,7 @@ Comparison unplaced_comparison(const UnplacedJobs& jobs) {
           "include the columns NodeList and JobIDRaw in the sacct output"};
 }
 
-/// The figures of a job are unknown if one of its lines was skipped.
+/// The usage of a job is unknown if one of its lines was skipped.
 void excuse_damaged_jobs(const Accounting& accounting, Comparisons& comparisons) {
   for (Comparison& one : comparisons) {
     if (one.agrees() || !accounting.damaged_jobs.contains(slurm_job_of(one.subject))) continue;

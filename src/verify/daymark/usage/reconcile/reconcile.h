@@ -1,5 +1,5 @@
-// Counted usage held against what others say of the same time: the scheduler's accounting, and the
-// power that the machine drew.
+// Compares the recorded usage with independent sources: the scheduler's accounting, and the power
+// that the machine drew.
 #pragma once
 
 #include <span>
@@ -19,19 +19,20 @@ struct Range {
   [[nodiscard]] bool holds(double value) const { return low <= value && value <= high; }
 };
 
-/// What a machine may draw whose GPUs used `gpu_joules` in `chip_seconds`: processors, fans and
-/// losses add up to 30 % and 400 W a GPU. A little less than the GPUs alone is a sensor's error.
+/// Returns the plausible energy of a machine whose GPUs used `gpu_joules` in `chip_seconds`.
+/// Processors, fans and losses add at most 30 % and 400 W per GPU. Slightly less than the GPUs' own
+/// energy is accepted as sensor error.
 [[nodiscard]] Range machine_joules(double gpu_joules, double chip_seconds);
 
-/// One figure from both sides.
+/// One quantity, as the GPUs recorded it and as the other source reports it.
 struct Comparison {
-  std::string subject;         ///< a job's name, or a span of time
+  std::string subject;         ///< A job's name or a period.
   std::string_view quantity;   ///< "GPU time", "energy", "power"
   std::string_view unit;       ///< "h", "kWh", "W"
-  double counted = 0;          ///< by the chips
-  std::optional<double> told;  ///< by the others; none where they say nothing
-  Range accepted;              ///< for `told`
-  std::string cause;           ///< the likely one, as a clause; empty where both agree
+  double counted = 0;          ///< The value that the GPUs recorded.
+  std::optional<double> told;  ///< The other source's value, if it has one.
+  Range accepted;              ///< The range of `told` that counts as agreement.
+  std::string cause;           ///< The likely cause, as a clause. Empty if both agree.
   /// False if a mismatch may be due to missing input. It then does not count as a difference.
   bool is_conclusive = true;
 

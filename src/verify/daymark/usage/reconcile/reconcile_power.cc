@@ -23,7 +23,7 @@ constexpr std::int64_t misfit_minutes_least = 10;
 struct PowerMinute {
   double gpu_joules = 0;
   double chip_seconds = 0;
-  double watts = 0;  ///< the sum of the samples
+  double watts = 0;  ///< The sum of the samples.
   std::size_t samples = 0;
 };
 
@@ -106,7 +106,7 @@ PowerCoverage power_coverage(const RecordedPeriods& periods, std::span<const Pow
   return {rounded(recorded), rounded(covered), rounded(within_log)};
 }
 
-/// Spreads the record evenly over the minutes that it touches. Those of which the log says nothing
+/// Spreads the record evenly over the minutes that it overlaps. Minutes that the log does not cover
 /// are left out.
 void add_record(const ledger::UsageRecord& record, Minutes& out) {
   const auto span = static_cast<double>(record.end.value - record.start.value);
@@ -176,8 +176,9 @@ Comparison mean_of(Minutes::const_iterator begin, Minutes::const_iterator end, d
   return out;
 }
 
-/// The long spans in which no minute fits. More than one missing sample ends a span.
-Comparisons misfits(const Minutes& minutes, double chips, std::int64_t step) {
+/// Returns the long periods in which the log and the records disagree in every minute. More than
+/// one missing sample ends a period.
+Comparisons power_mismatches(const Minutes& minutes, double chips, std::int64_t step) {
   Comparisons out;
   const auto fits = [&](Minutes::const_iterator at) {
     return mean_of(at, std::next(at), chips).agrees();
@@ -205,7 +206,7 @@ Result<Comparisons> compare_power(std::span<const ChipRecords> chips,
   const auto count = static_cast<double>(chips.size());
   Comparisons out{mean_of(minutes.begin(), minutes.end(), count)};
   const std::int64_t step = minutes_per_sample(logged_minutes(samples));
-  std::ranges::move(misfits(minutes, count, step), std::back_inserter(out));
+  std::ranges::move(power_mismatches(minutes, count, step), std::back_inserter(out));
   return out;
 }
 

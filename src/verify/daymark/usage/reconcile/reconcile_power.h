@@ -1,4 +1,5 @@
-// The power that a machine drew, by its management controller, held against that of its GPUs.
+// Compares the power that a machine drew, as its management controller reports it, with that of its
+// GPUs.
 #pragma once
 
 #include <optional>
@@ -51,8 +52,9 @@ struct PowerLog {
 [[nodiscard]] Result<std::vector<PowerSample>> parse_power_log(const std::string& text,
                                                                std::optional<UnixMillis> began);
 
-/// The mean over all minutes that the log and the chips' records share, and each span of ten
-/// minutes or more that does not fit. Errors: errc::power_apart where they share none.
+/// Compares the mean over all minutes that both the log and the records cover, and reports each
+/// mismatch that lasts ten minutes or more. Errors: errc::power_apart if they have no minute in
+/// common.
 [[nodiscard]] Result<Comparisons> compare_power(std::span<const ChipRecords> chips,
                                                 std::span<const PowerSample> samples);
 

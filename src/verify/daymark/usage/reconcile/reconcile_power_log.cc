@@ -77,7 +77,7 @@ class PowerLogReader {
   }
 
  private:
-  /// The log is compared with records in UTC, so its times must leave nothing open.
+  /// The log is compared with records in UTC, so its times must be unambiguous.
   Outcome<void> finish_times() {
     const TimeGaps& gaps = dates_.gaps();
     if (gaps.date) return refuse(errc::power_value, "", "the times have no date or no year");

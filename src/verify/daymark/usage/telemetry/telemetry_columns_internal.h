@@ -14,7 +14,7 @@
 
 namespace daymark::usage::internal {
 
-/// What the account uses.
+/// The quantities that a usage account uses.
 enum Quantity : std::size_t {
   time,
   gpu,

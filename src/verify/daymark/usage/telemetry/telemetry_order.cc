@@ -1,3 +1,6 @@
+// Stores all samples of a recording, and tracks how each GPU's times move through the file. The
+// samples are sorted only if those times are out of order. Sorting merges blocks from a temporary
+// file, so that memory stays bounded.
 #include <algorithm>
 #include <cstdlib>
 #include <limits>

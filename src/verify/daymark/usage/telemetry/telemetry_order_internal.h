@@ -1,4 +1,5 @@
-// Puts the samples of each GPU in chronological order.
+// Stores the samples of a recording in bounded memory, and puts those of each GPU in chronological
+// order.
 #pragma once
 
 #include <array>
@@ -14,8 +15,6 @@
 #include "daymark/usage/telemetry/telemetry_source_internal.h"
 
 namespace daymark::usage::internal {
-
-// Holds the samples of a recording in bounded memory, and sorts them.
 
 /// A Sample in half the space.
 struct StoredSample {

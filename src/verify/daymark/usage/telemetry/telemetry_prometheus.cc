@@ -1,3 +1,5 @@
+// Collects the points of each Prometheus series in compact form, and then joins the series of one
+// GPU at a time into samples. The reader of the text format is at the end.
 #include <algorithm>
 #include <bit>
 #include <charconv>

@@ -17,9 +17,8 @@
 
 namespace daymark::usage::internal {
 
-// Reads a stream in blocks, by characters or by lines, and counts the lines.
-
-/// A line ends with LF, CR LF or CR. The stream must outlive the cursor.
+/// Reads a stream by characters or by lines, and counts the lines. A line ends with LF, CR LF or
+/// CR. The stream must outlive the cursor.
 class TextCursor {
  public:
   explicit TextCursor(std::istream& input) : input_(input), block_(block_size, '\0') {}
@@ -76,8 +75,6 @@ class TextCursor {
   char previous_ = '\0';
   std::uint64_t line_ = 1;
 };
-
-// Stores the points of a time series compactly, and looks up its value at any time.
 
 struct SeriesPoint {
   std::int64_t millis = 0;  ///< Since 1970.
@@ -146,7 +143,7 @@ class SortedSeries {
 /// this number.
 inline constexpr std::uint64_t prometheus_values_max = 100'000'000;
 
-/// What becomes of the values of one series.
+/// Says whether the values of a series are used, and where they are stored.
 struct SeriesUse {
   enum class Kind : std::uint8_t { used, other_metric, partition, no_name, no_gpu };
 

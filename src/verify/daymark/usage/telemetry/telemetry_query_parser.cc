@@ -1,4 +1,5 @@
-// Reads the responses of Prometheus' query API as a stream, and holds one series at a time.
+// Reads one or more responses of Prometheus to /api/v1/query_range as a stream, and holds one
+// series at a time. A row is one value of a series, or a line outside the JSON.
 #include <cstddef>
 #include <cstdint>
 #include <iterator>
@@ -24,7 +25,7 @@ namespace {
 struct QuerySeries {
   std::uint64_t line = 0;  ///< Where it begins.
   std::vector<std::pair<std::string, std::string>> labels;
-  bool has_labels = false;  ///< The member "metric" was read to its end.
+  bool has_labels = false;  ///< The field "metric" was read completely.
   PackedSeries points;
   std::uint64_t damaged_points = 0;
 };
@@ -127,7 +128,7 @@ class QueryHandler {
   }
 
  private:
-  /// An `object` is a response, its member "data" or a series. A `list` contains such objects.
+  /// An `object` is a response, its field "data" or a series. A `list` contains such objects.
   enum class Place : std::uint8_t { list, object, labels, points, point, warnings, other };
 
   [[nodiscard]] Place place() const { return places_.back(); }
@@ -244,15 +245,12 @@ QueryDocument QueryHandler::parse() {
   return is_response_ ? QueryDocument::response : QueryDocument::other;
 }
 
-/// Reads one JSON object, which is a response or a single series. The members of an object may
-/// come in any order. Parsing stops if a series has more than `points_max` points.
+/// Reads one JSON object, which is a response or a single series. The fields of an object may come
+/// in any order. Parsing stops if a series has more than `points_max` points.
 QueryDocument parse_query_document(TextCursor& cursor, QueryListener& listener,
                                    std::uint64_t points_max) {
   return QueryHandler(cursor, listener, points_max).parse();
 }
-
-// Reads one or more responses of Prometheus to /api/v1/query_range. A row is one value of a series,
-// or a line outside the JSON.
 
 class QuerySource final : public PrometheusSource, private QueryListener {
  public:

@@ -104,14 +104,14 @@ class SampleSource {
                                                                 const TelemetryOptions& options,
                                                                 bool is_live = false);
 
-/// Prometheus' text format, with a time behind each value.
+/// Opens Prometheus' text format, with a timestamp after each value.
 [[nodiscard]] std::unique_ptr<SampleSource> open_metrics(std::istream& input);
 
-/// Whether a text begins as Prometheus' text format does: with "# HELP" or name{label="…"}.
+/// True if the text begins like Prometheus' text format, with "# HELP" or name{label="…"}.
 [[nodiscard]] bool begins_as_metrics(std::string_view text);
 
-/// What Prometheus answers to /api/v1/query_range: JSON, read whole. Errors: errc::exporter_answer,
-/// errc::telemetry_size, errc::file_not_read.
+/// Opens the JSON that Prometheus returns for /api/v1/query_range, and reads all of it. Errors:
+/// errc::exporter_answer, errc::telemetry_size, errc::file_not_read.
 [[nodiscard]] Result<std::unique_ptr<SampleSource>> open_query(std::istream& input);
 
 /// True if one of the first lines begins a JSON object or an array of objects.

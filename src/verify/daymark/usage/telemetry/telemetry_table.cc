@@ -30,7 +30,7 @@ bool has_non_ascii(std::string_view text) {
   return false;
 }
 
-/// A quick test that spares the error messages of a long recording the search for columns.
+/// A quick test, so that the error messages in a long recording are not searched for column names.
 bool may_be_table_header(std::string_view line) {
   const std::string lower = ascii_lower(line);
   return lower.contains("power") || lower.contains("pwr") || lower.contains("time") ||
@@ -222,7 +222,7 @@ bool TableSource::take_host_title() {
   return true;
 }
 
-/// Says so if only the names of their files tell GPUs apart.
+/// Adds a note if the GPUs can be told apart only by the names of their files.
 void TableSource::note_files() {
   if (has_several_files_ || row_.host.empty()) return;
   if (first_host_.empty()) first_host_ = row_.host;
@@ -267,7 +267,7 @@ Outcome<void> TableSource::find_header() {
     DAYMARK_TRY(const bool more, read_line());
     if (!more) break;
     TableLayout layout = layout_of_line();
-    // TableReader has passed over a first line such as "sep=;" if it began on a later one.
+    // If the first row is not on line 1, TableReader may have skipped a line such as "sep=;".
     const bool may_be_stated = summary_.rows_read == 1 && line() > 1;
     if (may_be_stated && layout.separator != table_.separator() && table_.separator() != '\0')
       layout = read_layout(text_, table_.separator(), has_stated_interval_);
@@ -349,8 +349,8 @@ RowResult TableSource::read_row() {
   return {};
 }
 
-/// A recorder that is killed and restarted writes its header behind the line that was cut off.
-/// Returns true for such a line, which is damaged, and uses its header for the rows below.
+/// A recorder that is killed and restarted writes its header after the truncated text, on the same
+/// line. Returns true for such a line, which is damaged, and uses its header for the rows below.
 bool TableSource::take_joined_header() {
   const TableLayout& current = parser_.layout();
   if (current.has_host_prefix || current.time_words > 0) return false;

@@ -26,8 +26,7 @@ using Cells = std::vector<std::string_view>;
 [[nodiscard]] Cells aligned_header_cells(std::string_view line);
 
 /// Splits a row below such a header. "182 W", "GPU 0", "NPS1, SPX, 0", "0.5/ 48.0 GB", "N/A Mb/s"
-/// and
-/// "[GPU is lost]" are one cell each.
+/// and "[GPU is lost]" are one cell each.
 [[nodiscard]] Cells aligned_row_cells(std::string_view line);
 
 /// Makes one cell of `cells[first]` and the next. Both must be views of the same line.
@@ -88,7 +87,7 @@ struct TableLayout {
   /// The first cell is a time instead of a name, so the line may be a row of values.
   bool begins_with_time = false;
 
-  /// How many columns are known. The best line that is not a header explains the error.
+  /// The number of known columns. If no line is a header, the one with the most explains the error.
   [[nodiscard]] std::size_t known_columns() const;
 
   /// Names the columns that the line lacks.
@@ -121,7 +120,7 @@ class RoundClock {
   /// `device` is any number that is unique to the GPU, or to the partition of it.
   [[nodiscard]] Millis time_of(std::string_view host, std::uint64_t device);
 
-  /// True if some time rests on the interval rather than on the file.
+  /// True if some time was derived from the interval, and not read from the file.
   [[nodiscard]] bool has_used_interval() const { return has_used_interval_; }
 
  private:

@@ -87,8 +87,6 @@ Outcome<Classification> classify_recording(const std::string& path, const Model&
 
 namespace {
 
-// Verdicts as JSON and as text.
-
 using nlohmann::ordered_json;
 
 /// More digits would be noise.

@@ -74,7 +74,7 @@ class Classifier {
 [[nodiscard]] std::string to_json(const std::vector<Verdict>& verdicts);
 [[nodiscard]] std::string to_text(const std::vector<Verdict>& verdicts, const Model& model);
 
-/// The same array, in which each element also has the members "name" and "input".
+/// The same array, in which each element also has the fields "name" and "input".
 [[nodiscard]] std::string to_json(const Classification& result);
 /// `language` applies to the summary of the input.
 [[nodiscard]] std::string to_text(const Classification& result, const Model& model,

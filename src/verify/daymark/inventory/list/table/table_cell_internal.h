@@ -1,4 +1,4 @@
-// Reads the serial numbers in one cell of an inventory table.
+// Reads the cells of an inventory table: serial numbers, GPU counts and node counts.
 #pragma once
 
 #include <cstdint>
@@ -37,8 +37,6 @@ struct SerialCell {
 
 [[nodiscard]] bool has_ascii_digit(std::string_view text);
 [[nodiscard]] bool is_ascii_number(std::string_view text);
-
-// Reads the cells that say how many GPUs a node has, and how many nodes there are.
 
 inline constexpr std::uint32_t table_count_max = 100'000'000;
 

@@ -1,3 +1,4 @@
+// Reads the cells that say how many GPUs a node has, and how many nodes there are.
 #include <algorithm>
 
 #include <fmt/format.h>
@@ -52,7 +53,7 @@ std::optional<std::uint32_t> factor_at(GpuWords words, std::size_t at) {
   return static_cast<std::uint32_t>((name - names.begin()) % 4 + 1);
 }
 
-/// True if the words behind a number name GPUs. After a factor, unknown words may come first.
+/// True if the words after a number name GPUs. After a factor, unknown words may come first.
 bool leads_to_gpus(GpuWords rest, bool is_factor) {
   for (; !rest.empty(); rest = rest.subspan(1)) {
     // NVIDIA also makes network adapters.

@@ -1,4 +1,5 @@
-// Finds the headers in a text or sheet, which may contain titles and several tables.
+// Holds the cells of a text table or a sheet, without markup, and finds its headers. It may contain
+// titles and several tables.
 #pragma once
 
 #include <cstddef>
@@ -13,8 +14,6 @@
 #include "daymark/workbook/sheets.h"
 
 namespace daymark::census::internal {
-
-// Holds the cells of a text table or a sheet, without markup.
 
 using RowCells = std::vector<std::string_view>;
 

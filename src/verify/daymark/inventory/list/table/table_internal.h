@@ -19,7 +19,7 @@ inline constexpr std::size_t no_column = std::numeric_limits<std::size_t>::max()
 
 using Columns = std::vector<std::size_t>;
 
-/// A TableMapping that leaves nothing open, with indexes in place of names.
+/// A fully determined TableMapping, with indexes in place of names.
 struct TableLayout {
   RowKind rows = RowKind::gpu;
   std::array<Columns, meaning_count> columns = {};  ///< The most reliable come first.
@@ -84,7 +84,7 @@ struct InventoryTable {
   TableLayout layout = {};
   /// What the table's title or sheet name says about rows that have no known description.
   ItemKind context = ItemKind::unknown;
-  bool hosts_repeat = false;  ///< Hosts usually have several serials, which are thus not theirs.
+  bool hosts_repeat = false;  ///< Most hosts have several serials, so these are not host serials.
   std::vector<TableRow> rows = {};
   std::vector<std::string> names = {};  ///< A name is cleared if it repeats another.
   std::shared_ptr<std::set<std::string>> types = std::make_shared<std::set<std::string>>();
@@ -210,8 +210,6 @@ void add_table_entries(const InventoryTable& table, const ReadOptions& options,
 /// Does the same for the export of NetBox, whose rows are objects as in its API.
 [[nodiscard]] Outcome<void> add_netbox_rows(const InventoryTable& table, const ReadOptions& options,
                                             ParsedList& out);
-
-// Guesses the meanings of columns from their names and their first cells.
 
 class ColumnGuesser {
  public:

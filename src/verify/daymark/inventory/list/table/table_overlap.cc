@@ -19,7 +19,8 @@ namespace daymark::census::internal {
 
 namespace {
 
-/// Returns the cells that say which GPUs the row describes. Figures may change with the date.
+/// Returns the cells that identify the row's GPUs. Counts are left out, because they may change
+/// with the date.
 std::string subject_of_row(const InventoryTable& table, const TableRow& row, std::size_t dates) {
   using enum Meaning;
   std::string out;

@@ -1,5 +1,5 @@
-// Calculates the total of each layout that a table allows. One is used only if no other plausible
-// layout gives another total, and it leaves no doubt of its own.
+// Calculates the total of each layout that a table allows. A layout is used without asking the user
+// only if no other plausible layout gives a different total, and its own total is not in doubt.
 #include <fmt/format.h>
 
 #include "daymark/base/input/cell_number.h"
@@ -22,7 +22,7 @@ struct Candidate {
   TableReading reading = {};
   std::optional<Failure> failure = {};
   bool is_plausible = true;
-  bool is_confirmed = false;  ///< A row or a column of totals has its result.
+  bool is_confirmed = false;  ///< A total in the table agrees with its result.
 };
 
 std::string name_in_mapping(const InventoryTable& table, std::size_t column) {
@@ -214,7 +214,8 @@ class ReadingFinder {
     const std::size_t index = candidates_.size();
     layout.all(Meaning::date) = {dates};
     add(layout);
-    // A host cannot be there twice, and a total by date is the state on that date.
+    // A host cannot be listed twice at one time, so each date is a snapshot. A total by date is one
+    // too.
     const bool is_state =
         layout.has(Meaning::host) || layout.has(Meaning::server_serial) ||
         (layout.count() != no_column && table_.labels[layout.count()].has(term::total));
@@ -346,7 +347,7 @@ Outcome<void> choose_reading(InventoryTable& table, std::vector<TableLayout> lay
     finder.add(layout);
   DAYMARK_TRY(const std::vector<Candidate> candidates, std::move(finder).finish());
   table.layout = candidates[0].layout;
-  // Whoever says what counts has seen the doubt, which is still printed as a warning.
+  // If the user has specified what to count, the doubt is only printed as a warning.
   const bool is_decided = given.rows || given.counts_unrecognised ||
                           std::ranges::any_of(given.columns, [](const MappedColumn& one) {
                             return one.meaning == Meaning::count || one.meaning == Meaning::date;

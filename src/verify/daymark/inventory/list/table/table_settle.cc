@@ -160,7 +160,7 @@ class RowSettler {
   }
 
   /// A part number does not show whether a row is a GPU. If no row is known to be one, all count.
-  void judge_unknown(InventoryTable& table, TableRow& row) {
+  void decide_unknown(InventoryTable& table, TableRow& row) {
     if (row.gpus() == 0 || row.kind != ItemKind::unknown || table.layout.counts_unrecognised)
       return;
     const Shape shape = shape_of(table, row);
@@ -195,7 +195,7 @@ class RowSettler {
   }
 
   /// The GPUs in a server's description count unless other rows may list them.
-  void judge_server(InventoryTable& table, TableRow& row) {
+  void decide_server(InventoryTable& table, TableRow& row) {
     if (row.skipped || row.kind != ItemKind::server || table.layout.rows != RowKind::gpu) return;
     if (row.implied > 0 && !row.is_board)
       (is_listed(row.type) ? implied_ : in_servers_)[row.type] += row.implied;
@@ -210,13 +210,13 @@ class RowSettler {
   }
 
   /// A baseboard counts like a server, unless its GPUs or its server have been counted.
-  void judge_board(InventoryTable& table, TableRow& row) {
+  void decide_board(InventoryTable& table, TableRow& row) {
     if (!row.is_board || row.heading != row.row) return;
     if (is_listed(row.type) && row.implied > 0) on_boards_[row.type] += row.implied;
     if (is_listed(row.type) || gpus_like(in_servers_, row.type) > 0) return;
     row.skipped.reset();
     row.kind = ItemKind::server;
-    judge_server(table, row);
+    decide_server(table, row);
   }
 
   void find_doubts(InventoryTable& table, TableRow& row) {

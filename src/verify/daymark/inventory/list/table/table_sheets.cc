@@ -239,7 +239,8 @@ class TableFileReader {
       return in_sheet(*table.grid, layouts.error());
     }
     if (!layouts || layouts->empty()) return {};
-    // Without a header, only cells that leave no doubt are used unasked.
+    // Without a header, columns are used without asking the user only if their cells are
+    // unambiguous.
     const TableLayout& first = layouts->front();
     const std::size_t serials = first.all(Meaning::serial).size();
     const bool is_clear =

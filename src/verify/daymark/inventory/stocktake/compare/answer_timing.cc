@@ -11,7 +11,7 @@ namespace {
 
 bool fits_no_location(const std::vector<RoundTrip>& trips) {
   locate::Observation seen = observation_of(trips);
-  // Every round trip must hold, also if one beacon measured several.
+  // Every round trip constrains the location, even if one beacon measured several.
   for (std::size_t i = 0; i < seen.measurements.size(); ++i)
     seen.measurements[i].operator_name = std::to_string(i);
   return locate::fits_no_location(seen);

@@ -151,7 +151,7 @@ class AnswerChecker {
     return out_.boot->check_accepted(*issued.machines);
   }
 
-  /// The reader knows the TPM only by trusting whoever listed it.
+  /// The TPM counts as known only if the reader trusts the author of the list.
   void trust_image(const IssuedChallenge& issued) {
     HostResult& host = out_.host;
     host.tpm = out_.boot->endorsement_key();

@@ -1,5 +1,6 @@
-// Merges the answers so that each GPU appears once for each host that reports it. A host may answer
-// again after a failure, and a board may have several GPUs.
+// Merges the answers so that each GPU appears once for each host that reports it, and then finds
+// keys, serials, chassis and TPMs that are in two locations. A host may answer again after a
+// failure, and a board may have several GPUs.
 #include <algorithm>
 #include <set>
 #include <tuple>

@@ -24,8 +24,8 @@ std::string pcr_names(const std::vector<unsigned>& numbers) {
   return fmt::format("PCR {}", fmt::join(numbers, ", "));
 }
 
-/// An earlier answer is no substitute for these, because root may have changed the firmware by
-/// then.
+/// Returns the PCRs without a value in the list. An earlier answer is no substitute for the list,
+/// because root may already have changed the firmware by then.
 std::vector<unsigned> unlisted_pcrs(const MachineResult& machine) {
   std::vector<unsigned> out;
   for (unsigned pcr = 0; pcr < machine.listed.firmware.size(); ++pcr)
