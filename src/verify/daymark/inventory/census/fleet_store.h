@@ -8,7 +8,7 @@
 
 #include "daymark/base/failure.h"
 #include "daymark/inventory/census/baseline.h"
-#include "daymark/inventory/census/packed_list.h"
+#include "daymark/inventory/census/packed_inventory.h"
 
 namespace daymark::census {
 

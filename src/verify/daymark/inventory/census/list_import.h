@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "daymark/base/bytes.h"
-#include "daymark/inventory/census/packed_list.h"
+#include "daymark/inventory/census/packed_inventory.h"
 #include "daymark/inventory/list/list_input.h"
 
 namespace daymark::census {

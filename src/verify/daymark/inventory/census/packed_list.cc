@@ -1,6 +1,6 @@
-#include "daymark/inventory/census/packed_list.h"
-
 #include <algorithm>
+
+#include "daymark/inventory/census/packed_inventory.h"
 
 namespace daymark::census {
 

@@ -96,8 +96,8 @@ class RowSettler {
 
   void run(InputSummary& summary) {
     for (const auto step :
-         {&RowSettler::learn, &RowSettler::judge_unknown, &RowSettler::tally,
-          &RowSettler::judge_server, &RowSettler::judge_board, &RowSettler::find_doubts}) {
+         {&RowSettler::learn, &RowSettler::decide_unknown, &RowSettler::tally,
+          &RowSettler::decide_server, &RowSettler::decide_board, &RowSettler::find_doubts}) {
       for (InventoryTable& table : tables_) {
         for (TableRow& row : table.rows)
           (this->*step)(table, row);
