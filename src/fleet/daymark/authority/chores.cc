@@ -27,24 +27,24 @@ namespace daymark::authority {
 
 namespace {
 
-/// Tells of an order that is not public once, and again when the reason changes.
+/// Publishes pending orders. It logs an unpublished order once, and again when the reason changes.
 class Publishing {
  public:
   explicit Publishing(Authority& authority) : authority_(authority) {}
 
-  /// Whether something is left that is worth another try. A store that is away is back sooner than
-  /// witnesses are: it does not lengthen the pause.
+  /// Returns whether to retry with a longer pause. A replica's database usually returns sooner than
+  /// witnesses do, so its failure does not lengthen the pause.
   bool attempt() {
     if (!authority_.leads()) return false;
     const Outcome<PendingReport> report = authority_.publish_pending();
     trouble_.note(report);
     if (!report) return !authority_.leadership();
-    if (report->unpublished.empty()) told_.clear();
+    if (report->unpublished.empty()) last_warnings_.clear();
     for (const PendingReport::Unpublished& order : report->unpublished) {
       const std::string line =
           fmt::format("order {} is not published{}: {}", to_hex(order.hash),
                       order.hopeless ? " and never will be" : " yet", describe(order.why));
-      if (std::exchange(told_[order.hash], line) != line) {
+      if (std::exchange(last_warnings_[order.hash], line) != line) {
         write_log(LogLevel::warning, "authority", line);
       }
     }
@@ -54,13 +54,13 @@ class Publishing {
  private:
   Authority& authority_;
   TroubleLog trouble_;
-  std::map<Digest, std::string> told_;
+  std::map<Digest, std::string> last_warnings_;
 };
 
-/// Looks after witnesses and mirrors.
-class PeerLooks {
+/// Checks that the witnesses and mirrors are reachable.
+class PeerChecks {
  public:
-  explicit PeerLooks(ChoreParts parts) : parts_(std::move(parts)) {}
+  explicit PeerChecks(ChoreParts parts) : parts_(std::move(parts)) {}
 
   /// Queries every peer. Peers that start together with the authority get a moment to do so.
   bool attempt() {
@@ -103,7 +103,7 @@ class PeerLooks {
   TroubleLog trouble_;
 };
 
-/// Takes over what another authority made public.
+/// Adopts the orders that another authority has published.
 class Following {
  public:
   Following(const ServerOptions& options, Authority& authority)
@@ -114,7 +114,7 @@ class Following {
             [&authority](const governor::OrderParts& logged) { return authority.adopt(logged); }),
         trouble_(fmt::format("following {}: ", options.follow)) {}
 
-  /// Whether trouble is worth another try after a while.
+  /// Returns true if it failed and should be retried after a pause.
   bool attempt() {
     if (followed_.url().empty() || !authority_.leads()) return false;
     const Outcome<std::size_t> done = follower_.catch_up();
@@ -129,7 +129,7 @@ class Following {
   TroubleLog trouble_;
 };
 
-/// Licences by schedule; tells of each draft that waits for signatures.
+/// Drafts licence batches on a schedule, and logs each draft that waits for signatures.
 class Issuing {
  public:
   Issuing(const ServerOptions& options, Authority& authority)
@@ -331,7 +331,7 @@ struct Chores::Loops {
         count({Millis{500}, Millis{500}}, [this] { return counting.attempt(); }) {}
 
   Authority& authority;
-  PeerLooks peers;
+  PeerChecks peers;
   Publishing publishing;
   Following following;
   Issuing issuing;

@@ -1,5 +1,5 @@
-// What an authority does without being asked: publishes what waits for witnesses, looks after its
-// peers, follows another authority, drafts licences.
+// The authority's background tasks, such as publishing pending orders, checking witnesses and
+// mirrors, following another authority and drafting licences.
 #pragma once
 
 #include <atomic>
@@ -19,8 +19,8 @@ struct ChoreParts {
   std::string origin;  ///< of the log
 };
 
-/// Runs each on a thread of its own for as long as it lives; a replica that does not lead only
-/// looks after its peers. Mirrors fetch from the authority meanwhile, so it must be served.
+/// Runs each task on its own thread until it is destroyed. A replica that is not the leader only
+/// checks its peers. Mirrors fetch from the authority meanwhile, so it must already be serving.
 class Chores {
  public:
   /// References outlive the chores.

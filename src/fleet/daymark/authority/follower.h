@@ -1,4 +1,4 @@
-// Keeps one authority of a fleet informed of what another one made public (PROTOCOL §1.1).
+// Copies to one authority of a fleet the orders that another one has published (PROTOCOL §1.1).
 #pragma once
 
 #include <functional>
@@ -9,19 +9,20 @@
 
 namespace daymark::authority {
 
-/// Takes over one logged order: Authority::adopt.
+/// Stores one logged order, as Authority::adopt does.
 using AdoptOrder = std::function<Outcome<void>(const governor::OrderParts&)>;
 
-/// Walks through the other authority's orders, oldest first, and takes over each once. Licences
-/// stay with whoever issued them: chips get theirs from both. Not thread-safe.
+/// Reads the other authority's orders, oldest first, and adopts each once. Licence batches are not
+/// copied, because chips fetch licences from both authorities. Not thread-safe.
 class Follower {
  public:
   /// `leader` outlives it.
   Follower(const AuthorityClient& leader, AdoptOrder adopt)
       : leader_(leader), adopt_(std::move(adopt)) {}
 
-  /// How many orders were new. What isn't public yet, or was refused, is looked at again next time
-  /// and holds up nothing else. Errors: those of the leader; the first refusal by `adopt`.
+  /// Returns the number of new orders. An order that is not public yet, or was refused, is tried
+  /// again by the next call and does not block the others. Errors: those of the leader; the first
+  /// refusal by `adopt`.
   [[nodiscard]] Outcome<std::size_t> catch_up();
 
  private:

@@ -1,4 +1,5 @@
-// What an authority needs of the others that serve from the same store (docs/guides/postgresql.md).
+// What an authority needs to know about the other replicas of its store
+// (docs/guides/postgresql.md).
 #pragma once
 
 #include <cstdint>
@@ -37,8 +38,8 @@ class Replication {
   [[nodiscard]] virtual std::optional<net::HttpResponse> forward(
       const net::HttpRequest& request) = 0;
 
-  /// Succeeds only while this replica leads, and once all that it has read is on the standbys: what
-  /// may be acknowledged. Errors: also errc::authority_not_leader.
+  /// Succeeds only while this replica is the leader, and once all that it has read is on the
+  /// standbys. Only then may a write be acknowledged. Errors: also errc::authority_not_leader.
   [[nodiscard]] virtual Outcome<void> confirm() = 0;
 
   [[nodiscard]] virtual Outcome<StoreProgress> progress() = 0;

@@ -23,7 +23,7 @@ Outcome<Residence> residence_in(const store::PostgresUrl& url) {
   return state.residence;
 }
 
-/// A database that is away does not keep a folder from serving its fleet.
+/// An unreachable database does not prevent serving a fleet that is in the directory.
 Outcome<bool> is_in_folder(const std::string& folder, const store::PostgresUrl& url) {
   const Outcome<Residence> there = residence_in(url);
   DAYMARK_TRY(const StoreState here, folder_state(folder));
@@ -31,7 +31,7 @@ Outcome<bool> is_in_folder(const std::string& folder, const store::PostgresUrl& 
   if (here.residence == Residence::home && there == Residence::home) {
     return refuse(errc::authority_store_taken, url.name(), folder + " also contains a fleet");
   }
-  // A folder that was left must not be followed by a new fleet in a database that is empty.
+  // If the fleet has moved out of the directory, an empty database must not start a new fleet.
   return here.residence == Residence::home || there == Residence::vacant;
 }
 

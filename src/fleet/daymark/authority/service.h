@@ -35,13 +35,14 @@ class Service {
   /// Starts what it does in the background; `url` is where it is served. Once, before any request.
   [[nodiscard]] virtual Outcome<void> begin(const std::string& url) = 0;
 
-  /// Whether a move wants the store, or has taken the fleet away.
+  /// Whether a move is waiting for the store, or has already moved the fleet away.
   [[nodiscard]] virtual bool must_leave() = 0;
 };
 
-/// Of a folder and a database, either of which may be empty, the one that is given or that holds
-/// the fleet; a new fleet begins in the database. None: the folder. Errors: those of
-/// PostgresUrl::parse and folder_state, errc::authority_store_taken where each holds a fleet.
+/// Chooses between a directory and a database, either of which may be empty. It takes the only one
+/// given, or the one that contains the fleet, and a new fleet starts in the database. Returns
+/// nothing for the directory. Errors: those of PostgresUrl::parse and folder_state;
+/// errc::authority_store_taken if both contain a fleet.
 [[nodiscard]] Outcome<std::optional<store::PostgresUrl>> database_in_use(const std::string& folder,
                                                                          const std::string& store);
 
@@ -61,8 +62,9 @@ inline constexpr const char* unfair_charter_warning =
 /// finding.
 [[nodiscard]] Outcome<void> check_fairness(const order::Charter& charter, bool is_new_fleet);
 
-/// Opens the log, or has it made where the records hold no order. With orders a missing log is a
-/// loss to be told: a new one would be a second history. Errors: those of both, errc::log_missing.
+/// Opens the log, or creates it if the records have no order. Otherwise a missing log is an error,
+/// because a new one would start a second history. Errors: those of both functions,
+/// errc::log_missing.
 [[nodiscard]] Outcome<tlog::LogStore> open_or_create_log(
     Records& records, const std::function<Outcome<tlog::LogStore>()>& open,
     const std::function<Outcome<tlog::LogStore>()>& create);

@@ -1,4 +1,4 @@
-// Trouble that comes again every second is worth one line.
+// Logs a recurring failure only once.
 #pragma once
 
 #include <string>
@@ -10,23 +10,23 @@
 
 namespace daymark::authority {
 
-/// Writes a warning when the trouble begins or changes. Not thread-safe.
+/// Writes a warning when a failure first occurs or changes. Not thread-safe.
 class TroubleLog {
  public:
-  /// `about` stands before each sentence.
+  /// `about` is the prefix of each warning.
   explicit TroubleLog(std::string about = {}) : about_(std::move(about)) {}
 
   template <class T>
   void note(const Outcome<T>& outcome) {
     const std::string line = outcome ? "" : about_ + describe(outcome.error());
-    if (std::exchange(told_, line) != line && !line.empty()) {
+    if (std::exchange(last_warning_, line) != line && !line.empty()) {
       write_log(LogLevel::warning, "authority", line);
     }
   }
 
  private:
   std::string about_;
-  std::string told_;
+  std::string last_warning_;
 };
 
 }  // namespace daymark::authority

@@ -1,4 +1,5 @@
-// A beacon ranges its peers as a chip would, and publishes what they signed (ranging/mesh.h).
+// A beacon measures round trips to its peers as a chip would, and publishes their signed receipts
+// (ranging/mesh.h).
 #pragma once
 
 #include <functional>
@@ -67,9 +68,9 @@ class MeshPublisher {
   /// `clock` and `random` outlive it.
   MeshPublisher(MeshOptions options, Clock& clock, Random& random, RangePeer range);
 
-  /// Ranges every peer once, then publishes each peer's newest receipt: signed, written beside the
-  /// file, synced, renamed. A peer that is not reached keeps its last receipt and is named; where
-  /// none ever answered nothing is written. Between two peers `go_on` is asked. Errors: those of
+  /// Measures every peer once, and then signs each peer's newest receipt and replaces the file
+  /// atomically. An unreachable peer keeps its last receipt, and is listed in the result. Nothing
+  /// is written if no peer has ever responded. `go_on` is called between peers. Errors: those of
   /// write_file and sign_mesh.
   [[nodiscard]] Outcome<std::vector<PeerProblem>> round(const std::function<bool()>& go_on);
 

@@ -85,7 +85,7 @@ struct Edwards {
     return F::load(all);
   }
 
-  // Products first, then reductions: neighbours don't wait for one another.
+  // All products come before the reductions, so that they can run in parallel.
 
   [[gnu::always_inline]] static void to_projective(const Completed& c, Projective& out) {
     const Wide x = F::product(c.e, c.f);
@@ -265,7 +265,7 @@ struct Edwards {
 
   // Numbers in one lane.
 
-  /// Digits of at most 55 bits to the one form below p.
+  /// Reduces digits of at most 55 bits to the canonical form below p.
   static void freeze(Limbs& number) {
     constexpr std::uint64_t mask = (std::uint64_t{1} << 51) - 1;
     std::uint64_t* const limb = number.limb;

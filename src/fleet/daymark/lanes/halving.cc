@@ -11,7 +11,7 @@ namespace {
 
 __extension__ using Uint128 = unsigned __int128;
 
-/// 256 bits, least significant first; where it has a sign, as a complement of two.
+/// 256 bits, least significant word first. Signed values are in two's complement.
 using Number = std::array<std::uint64_t, 4>;
 
 constexpr Number eight_orders = {0xc09318d2e7ae9f68, 0xa6f7cef517bce6b2, 0, 0x8000000000000000};
@@ -115,7 +115,7 @@ Vector combination(const Vector& v, std::uint64_t a, const Vector& w, std::uint6
   return {difference({}, out.remainder), difference({}, out.cofactor)};
 }
 
-/// Takes the largest 2^s multiple of `b` off that leaves a remainder.
+/// Subtracts the largest multiple 2^s b that leaves a remainder.
 void reduce(Vector& a, const Vector& b) {
   unsigned shift = length_of(a.remainder) - length_of(b.remainder);
   if (less(a.remainder, shifted(b.remainder, shift))) --shift;

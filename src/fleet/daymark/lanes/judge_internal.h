@@ -1,4 +1,4 @@
-// The verdict on a few signatures side by side: w B = v A + u R, for each lane its own equation.
+// Verifies several signatures in parallel. Each lane checks its own equation w B = v A + u R.
 #pragma once
 
 #include "daymark/lanes/edwards_internal.h"
@@ -96,8 +96,8 @@ struct Judge {
     return F::load(y);
   }
 
-  /// What is encoded, or the neutral point in a lane where that is no point: it must not disturb
-  /// the others.
+  /// Decodes the points. A lane with an invalid encoding gets the neutral point, so that it does
+  /// not disturb the others.
   static Extended points(const Encoded& encoded, bool* point) {
     const Element y = read_y(encoded);
     const Element x = root(y, point);

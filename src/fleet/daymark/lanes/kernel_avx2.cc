@@ -342,7 +342,7 @@ struct FmaField {
   }
 };
 
-/// Rounding to the nearest, no trap, no flush to zero, as long as it lives.
+/// Sets rounding to nearest, without traps or flush to zero, for its lifetime.
 class PlainRounding {
  public:
   PlainRounding() : before_(_mm_getcsr()) { _mm_setcsr(0x1F80); }
@@ -361,7 +361,7 @@ class PlainRounding {
 void verify_avx2(const std::uint64_t* base, const Task* tasks, std::size_t count, bool* valid) {
   const PlainRounding rounding;
   Judge<FmaField>::verify(base, tasks, count, valid);
-  // What runs next may be written for older processors, to which full registers are slow.
+  // Legacy SSE code that runs next would be slow with the upper register halves in use.
   _mm256_zeroupper();
 }
 

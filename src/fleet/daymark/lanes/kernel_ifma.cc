@@ -99,7 +99,7 @@ using RealField = IfmaField<Avx512Vector>;
 
 void verify_ifma(const std::uint64_t* base, const Task* tasks, std::size_t count, bool* valid) {
   Judge<RealField>::verify(base, tasks, count, valid);
-  // What runs next may be written for older processors, to which full registers are slow.
+  // Legacy SSE code that runs next would be slow with the upper register halves in use.
   _mm256_zeroupper();
 }
 

@@ -1,4 +1,4 @@
-// One lane in plain 64-bit arithmetic: the oracle of the other kernels.
+// One lane in plain 64-bit arithmetic. It is the reference for the tests of the other kernels.
 #include "daymark/lanes/judge_internal.h"
 #include "daymark/lanes/probe_internal.h"
 

@@ -64,10 +64,10 @@ Encoding challenge(const SignedMessage& one, const Encoding& commitment) {
   return out;
 }
 
-/// What there is to do about a signature.
+/// How a signature is handled.
 enum class Way : std::uint8_t { refuse, kernel, library };
 
-/// Fills in the task where a kernel is to judge it.
+/// Fills in the task if a kernel is to verify the signature.
 Way prepare(const SignedMessage& one, Task& task) {
   const ByteView signature = one.signature->bytes;
   const auto commitment = array_of<32>(signature.first(32));
@@ -131,7 +131,8 @@ class KernelVerifier final : public Verifier {
     std::uint64_t words[8];
   };
 
-  /// Judges the batch and empties it. What would leave a group nearly empty goes to the library.
+  /// Verifies the batch and empties it. Signatures that would leave a group nearly empty go to the
+  /// library.
   void judge(std::span<const SignedMessage> messages, Batch& batch, std::span<bool> valid) const {
     const std::size_t rest = batch.count % kernel_->lanes;
     const std::size_t count = rest < fill_min_.value ? batch.count - rest : batch.count;

@@ -35,7 +35,7 @@ std::unique_ptr<Verifier> fastest_verifier() {
     if (kernel->faster_than_library && internal::runs_here(*kernel) && better) widest = kernel;
   }
   if (widest == nullptr) return library_verifier();
-  // A group costs a kernel about two signatures of the library, whatever it holds.
+  // A group costs as much as two signatures in the library, however few it has.
   return internal::kernel_verifier(*widest, {2});
 }
 

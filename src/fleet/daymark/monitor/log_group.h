@@ -30,21 +30,21 @@ class LogGroup {
 
   [[nodiscard]] bool follows(const std::string& origin) const;
 
-  /// One round over all of them. What one log brings is known before anything is judged. Errors:
-  /// of the first that could not be reached, after all else was done.
+  /// Runs one round over all logs. All are fetched before anything is verified. Errors: that of the
+  /// first unreachable log, after the rest of the round is done.
   [[nodiscard]] Outcome<void> look(std::span<LogSource* const> mirrors);
 
-  /// Each takes what is its own.
+  /// Each monitor takes the checkpoints of its own log.
   [[nodiscard]] Outcome<void> hear(const std::string& note, const std::string& source);
-  /// Fine where one of the logs had the head.
+  /// Succeeds if any of the logs had the attested head.
   [[nodiscard]] Outcome<void> check_attestation(ByteView attestation, const std::string& source);
-  /// Judged in the log that has it.
+  /// Verifies the leaf against the log that contains it.
   [[nodiscard]] Outcome<void> check_leaf(ByteView file, const std::string& source);
 
   /// Takes the new alarms; where there are several logs, each names its own.
   [[nodiscard]] std::vector<Alarm> take_alarms();
 
-  /// Places that could not be asked in the last round.
+  /// The sources that could not be reached in the last round.
   [[nodiscard]] std::vector<Failure> unheard() const;
 
  private:

@@ -10,7 +10,7 @@ namespace {
 
 constexpr std::string_view bearer_scheme = "bearer ";
 
-/// The scheme's name has no case (RFC 9110 §11.1).
+/// The scheme's name is case-insensitive (RFC 9110 §11.1).
 std::optional<std::string_view> presented_credential(const net::HttpRequest& request) {
   std::string_view value = net::header_of(request.headers, "Authorization");
   if (!starts_with_ignore_case(value, bearer_scheme)) return std::nullopt;

@@ -1,5 +1,5 @@
-// Lets requests in: who asks, by which credential, may that role call this route, and is it not too
-// often.
+// Authenticates requests by their credential, checks that its role may call the route, and limits
+// the rate of requests.
 #pragma once
 
 #include <optional>
@@ -10,12 +10,12 @@
 
 namespace daymark::authority {
 
-/// Who was let in.
+/// An authenticated caller.
 struct Caller {
-  std::optional<Role> role;    ///< none on a public route: nobody was asked
+  std::optional<Role> role;    ///< Empty on a public route, which needs no credential.
   std::string grant;           ///< id of the grant
-  std::optional<ChipId> chip;  ///< the only chip that this agent speaks for; none: any
-  UnixMillis granted = {};     ///< since when
+  std::optional<ChipId> chip;  ///< The only chip that this agent may act for. Empty means any.
+  UnixMillis granted = {};     ///< When the credential was granted.
   /// See GrantScope. The chips of such a host are in the records (Admissions::sponsor_of).
   std::optional<Purpose> purpose = {};  // NOLINT(readability-redundant-member-init)
   Digest hash{};                        ///< of the credential
@@ -27,20 +27,20 @@ struct Caller {
 /// Safe from several threads.
 class Door {
  public:
-  /// `grants` and `clock` outlive the door; without grants nothing but the public routes is open.
+  /// `grants` and `clock` must outlive the object. Without grants, only public routes are open.
   Door(GrantSource* grants, RateLimit rate, Clock& clock)
       : grants_(grants), limiter_(rate, clock) {}
 
-  /// Judges "Authorization: Bearer …" (RFC 6750 §2.1) against the roles of a route. Errors, none of
-  /// which repeats what was presented: errc::authority_unprovisioned, where no credential was
-  /// granted yet; errc::authority_credential_missing, errc::authority_credential_unknown,
+  /// Checks "Authorization: Bearer …" (RFC 6750 §2.1) against the roles of a route. Errors, none of
+  /// which repeats the credential: errc::authority_unprovisioned if no credential has been granted
+  /// yet; errc::authority_credential_missing, errc::authority_credential_unknown,
   /// errc::authority_role_denied; those of GrantSource.
   [[nodiscard]] Outcome<Caller> admit(const net::HttpRequest& request, Roles roles) const;
   /// The same for a route that is not public, against grants that the caller has looked up.
   [[nodiscard]] static Outcome<Caller> admit_by(const Grants* grants,
                                                 const net::HttpRequest& request, Roles roles);
 
-  /// Zero, or how long this caller has to wait before it may ask again. Public routes are free.
+  /// How long this caller must wait before its next request, or zero. Public routes have no limit.
   [[nodiscard]] Millis wait_of(const Caller& caller) {
     return caller.role ? limiter_.take(caller.grant) : Millis{0};
   }

@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t grants_size_max = 64UL << 20;
 
-/// A change takes milliseconds: who finds the lock taken waits for its turn.
+/// A change takes only milliseconds, so this waits if another process has the lock.
 Outcome<tlog::FolderLock> take_grants_lock(const std::string& folder) {
   constexpr int attempts = 200;
   for (int i = 1;; ++i) {
@@ -72,7 +72,7 @@ WatchedGrants::Stamp WatchedGrants::stamp() const {
 
 Outcome<std::shared_ptr<const Grants>> WatchedGrants::current() {
   const MutexLock lock(mutex_);
-  // The stamp first: a change in between is seen again the next time.
+  // The stamp is read before the file, so that a change in between is noticed by the next call.
   const Stamp now = stamp();
   if (seen_ == now) return grants_;
   seen_.reset();

@@ -1,4 +1,4 @@
-// The grants of an authority in its folder, and a watch over them for the server.
+// Stores an authority's grants in its directory, and reloads them for the server when they change.
 #pragma once
 
 #include <memory>
@@ -20,8 +20,8 @@ class GrantFolder {
 
   [[nodiscard]] std::string file() const { return folder_ + "/grants.json"; }
 
-  /// None where no credential was granted yet. Errors: errc::secret_exposed where others may read
-  /// the file, those of Grants::parse and read_secret.
+  /// The result is empty if no credential has been granted yet. Errors: errc::secret_exposed if
+  /// others may read the file; those of Grants::parse and read_secret.
   [[nodiscard]] Outcome<Grants> read() const;
 
   /// Adds a grant. Errors: errc::folder_locked where another process keeps the lock for seconds,
@@ -29,20 +29,20 @@ class GrantFolder {
   [[nodiscard]] Outcome<void> grant(const Grant& grant) const;
   /// Errors: as above, errc::authority_grant_unknown.
   [[nodiscard]] Outcome<void> revoke(const std::string& id) const;
-  /// Both in one step. Errors: those of both.
+  /// Spends the grant `id` and adds `next`, atomically. Errors: those of grant and revoke.
   [[nodiscard]] Outcome<void> exchange(const std::string& id, const Grant& next) const;
 
  private:
   std::string folder_;
 };
 
-/// Reads the folder again when its file has changed: what is granted or revoked holds from the next
-/// request on, without a restart.
+/// Reads the file again when it has changed, so a grant or revocation applies from the next request
+/// on, without a restart.
 class WatchedGrants final : public GrantSource {
  public:
   explicit WatchedGrants(GrantFolder folder) : folder_(std::move(folder)) {}
 
-  /// Errors: those of GrantFolder::read; then nobody is let in.
+  /// Errors: those of GrantFolder::read. All callers are then refused.
   [[nodiscard]] Outcome<std::shared_ptr<const Grants>> current() override;
 
   /// Errors: those of GrantFolder::exchange.

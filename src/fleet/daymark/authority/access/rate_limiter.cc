@@ -24,14 +24,14 @@ Millis RateLimiter::take(const std::string& caller) {
     bucket.millitokens -= one_token;
     return Millis{0};
   }
-  // A millisecond brings `per_second` millitokens; rounded up.
+  // Each millisecond adds `per_second` thousandths of a token. The wait is rounded up.
   const std::int64_t rate = std::max<std::int64_t>(limit_.per_second, 1);
   return Millis{(one_token - bucket.millitokens + rate - 1) / rate};
 }
 
 void RateLimiter::refill(Bucket& bucket, TickMillis now) const {
-  // A tick that went back brings nothing and takes nothing. Beyond the time that fills the bucket
-  // nothing is gained, and the product stays small.
+  // A clock that went back adds no tokens. The time is capped at what fills the bucket, so that the
+  // product cannot overflow.
   const std::int64_t elapsed =
       std::clamp<std::int64_t>(now.value - bucket.filled.value, 0, full() + 1);
   bucket.millitokens = std::min(full(), bucket.millitokens + elapsed * limit_.per_second);

@@ -1,4 +1,4 @@
-// How often a caller may ask: one bucket of tokens per credential.
+// Limits the rate of requests, with one token bucket for each credential.
 #pragma once
 
 #include <cstdint>
@@ -11,20 +11,21 @@
 
 namespace daymark::authority {
 
-/// A caller may ask `burst` times at once and `per_second` times on the whole.
+/// A caller may send `burst` requests at once, and `per_second` on average.
 struct RateLimit {
   std::uint32_t per_second = 100;
   std::uint32_t burst = 400;
 };
 
-/// Safe from several threads. Keeps a bucket for each caller of the last while: no more than asked
-/// within the time that a bucket takes to fill, and the few that were not cleared yet.
+/// Thread-safe. Full buckets are removed from time to time, so memory grows only with the number of
+/// callers within the time that a bucket takes to fill.
 class RateLimiter {
  public:
   /// `clock` outlives the limiter.
   RateLimiter(RateLimit limit, Clock& clock) : limit_(limit), clock_(clock) {}
 
-  /// Takes a token of this caller. Zero where there was one, else the time until there is one.
+  /// Takes one of this caller's tokens. Returns zero if there was one, or else the time until there
+  /// is.
   [[nodiscard]] Millis take(const std::string& caller);
 
  private:

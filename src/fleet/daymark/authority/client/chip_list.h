@@ -1,4 +1,5 @@
-// The rows of `daymark gpu list`.
+// Lists the enrolled GPUs with few requests: the rows of `daymark gpu list`, and their IDs and
+// serial numbers for other checks.
 #pragma once
 
 #include <cstdint>
@@ -41,8 +42,6 @@ struct ListedChip {
 /// Sorts by host and name, so that gpu2 comes before gpu10. GPUs without a name come after those,
 /// and released ones last. Fields that are missing count as empty.
 [[nodiscard]] std::vector<ListedChip> listed_chips(const nlohmann::json& list, UnixMillis now);
-
-// Reads facts about all enrolled GPUs with few requests.
 
 /// Iterates over the enrolled chips in slot order, fetching a page at a time.
 class EnrolledChips {

@@ -1,4 +1,5 @@
-// What a host has for the authority, and what it has heard from it. There is no I/O here.
+// The statements that a host has queued for the authority, and the responses that it has received.
+// There is no I/O here.
 #pragma once
 
 #include <map>
@@ -52,7 +53,8 @@ class Mailbox {
   [[nodiscard]] Request next_request();
   /// Returns whether the agents have something to do. There must be a verdict for each statement.
   [[nodiscard]] bool receive(const Request& request, Response response, UnixMillis now);
-  /// After a failed request. The authority may come back from a backup, so it is told all again.
+  /// Call this after a failed request. The authority may return from a backup, so all is sent
+  /// again.
   void start_over();
 
  private:

@@ -28,7 +28,7 @@ Outcome<void> gather(const std::vector<const ChipServices*>& members, const Ask&
   return answered ? Outcome<void>{} : std::unexpected(*first);
 }
 
-/// To every member; done where one took it.
+/// Posts to every member, and succeeds if at least one accepts.
 template <class Post>
 Outcome<void> post_all(const std::vector<const ChipServices*>& members, const Post& post) {
   std::optional<Failure> first;

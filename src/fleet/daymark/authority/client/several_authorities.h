@@ -1,4 +1,4 @@
-// Several authorities of one fleet, asked as if they were one: any of them is enough.
+// Uses several authorities of one fleet as if they were one. Any one of them is enough.
 #pragma once
 
 #include <functional>
@@ -8,23 +8,23 @@
 
 namespace daymark::authority {
 
-/// What a chip signed goes to all, what it needs comes from whoever has it. An authority that
-/// doesn't answer is passed over; the first one's failure is returned where none answers.
-/// Safe from several threads where the authorities are.
+/// A chip's statements go to all authorities, and its orders and licences come from any that has
+/// them. One that does not respond is skipped. If none responds, the first one's failure is
+/// returned. Thread-safe if the members are.
 class SeveralAuthorities final : public ChipServices {
  public:
-  /// Asks at least one member; all outlive it.
+  /// There must be at least one member, and all must outlive the object.
   explicit SeveralAuthorities(std::vector<const ChipServices*> members)
       : members_(std::move(members)) {}
 
   [[nodiscard]] Outcome<std::vector<governor::OrderParts>> feed(
       const ChipId& chip, std::uint64_t fleet_seq, std::uint64_t own_seq) const override;
-  /// An order that several have is named once, with a proof if one of them has it.
+  /// An order that several members have is returned once, with a proof if any of them has one.
   [[nodiscard]] Outcome<std::vector<governor::OrderParts>> orders_for(
       const ChipId& chip, const Digest& charter) const override;
   [[nodiscard]] Outcome<std::vector<AppealParts>> appeals(const Digest& order) const override;
-  /// The one with the highest licence id: an authority that doesn't issue any more holds an old
-  /// one.
+  /// Returns the leaf with the highest licence ID, because an authority that has stopped issuing
+  /// has an old one.
   [[nodiscard]] Outcome<std::optional<governor::LeafParts>> leaf(const ChipId& chip) const override;
   [[nodiscard]] Outcome<void> post_renewal(ByteView request) const override;
   [[nodiscard]] Outcome<void> post_receipt(ByteView receipt) const override;

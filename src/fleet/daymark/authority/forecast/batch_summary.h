@@ -1,4 +1,5 @@
-// What one batch says about each GPU, in a form that grows only with the number of exceptions.
+// Summarises what a batch says about each GPU, in a form that grows only with the number of
+// exceptions, and caches the summaries of the batches that decide what GPUs may do from now on.
 #pragma once
 
 #include <map>
@@ -53,8 +54,6 @@ using SummariesByRoot = std::map<Digest, std::optional<BatchSummary>>;
 [[nodiscard]] Outcome<SummariesByRoot> load_summaries(Records& records,
                                                       const std::set<Digest>& roots);
 [[nodiscard]] Outcome<void> remove_summary(Records& records, const Digest& root);
-
-// The summaries of the batches that decide what GPUs may do from now on.
 
 struct LoggedBatch {
   UnixMillis logged_at;

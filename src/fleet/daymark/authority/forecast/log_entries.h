@@ -1,4 +1,5 @@
-// The entries of the log on which one forecast is based.
+// The entries of the log on which one forecast is based, and the check of an order's references to
+// them. An order with a wrong reference has no effect.
 #pragma once
 
 #include <map>
@@ -44,8 +45,6 @@ class LogEntries {
   std::map<Digest, std::vector<StoredAppeal>> appeals_by_order_;
   std::map<Digest, AppealedSuspension> suspension_by_appeal_;
 };
-
-// Orders that refer to an earlier entry of the log have no effect if that reference is wrong.
 
 /// Why no GPU would act on this confirmation if it were logged now, or on the list of restrictions
 /// that this amendment ends. It is empty if there is no such reason. Errors: those of the records

@@ -32,7 +32,7 @@ Outcome<void> add_brought(const Admission& brought, Admission& known) {
   return {};
 }
 
-/// Anybody can wrap the owner's consent in a draft of his own, which would keep out the owner's.
+/// Anybody could put the owner's consent in another draft, which would then block the owner's own.
 Outcome<void> check_owner_signed(const Admission& admission, const order::Charter& charter) {
   if (admission.order_file.empty()) return {};
   DAYMARK_TRY(const order::OrderFile file,
@@ -155,7 +155,7 @@ Outcome<Admission> Admissions::merged(const Admission& brought,
   return out;
 }
 
-/// A host asks for its own chips, and for those that nobody has brought yet.
+/// A host may post requests for its own chips, and for those that no host has claimed yet.
 Outcome<void> Admissions::check_sponsor(const ChipId& chip, const Caller& caller) {
   DAYMARK_TRY(const std::string declined, sponsor_of(chip, bytes_of(declined_subject)));
   if (caller.role == Role::agent && !declined.empty() && declined == caller.grant) {
@@ -322,7 +322,7 @@ Outcome<void> Admissions::decline_chip(const ChipId& chip) {
   return remove(*stored);
 }
 
-/// By any charter of the fleet: chips may still hold an earlier one.
+/// Any of the fleet's charters counts, because chips may still have an earlier one.
 bool Admissions::is_named(ByteView announcement) const {
   const Result<Helper> helper = open_helper(announcement);
   return helper && std::ranges::any_of(orders_.charters().links(), [&](const CharterLink* link) {
@@ -331,8 +331,8 @@ bool Admissions::is_named(ByteView announcement) const {
          });
 }
 
-/// A machine is one witness, mirror or beacon, or one of each if it was invited so; only those that
-/// no charter names yet count.
+/// A machine may announce one witness, mirror or beacon, or one of each if its token says so. Only
+/// those that no charter names yet count towards the limit.
 Outcome<void> Admissions::make_room_for_helper(const Caller& caller, HelperKind kind) {
   constexpr std::size_t shared_most = 16;
   DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
@@ -367,7 +367,7 @@ Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) 
   if (same != kept.end()) {
     DAYMARK_TRY(Helper before, about(open_helper(same->body), "helper"));
     DAYMARK_TRY(const std::string sponsor, sponsor_of({}, key));
-    // Every host can read announcements, and could bring back one that was dated ahead once.
+    // Every host can read announcements, and could replay one that had a date in the future.
     const bool may_be_replay = caller.role == Role::agent && sponsor != caller.grant &&
                                has_elapsed(minutes(5), helper.said + -minutes(1), now);
     if (may_be_replay || !supersedes(helper, before, now)) {

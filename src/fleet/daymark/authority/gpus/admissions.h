@@ -1,5 +1,5 @@
-// Who waits to join the fleet: chips that are to be enrolled, witnesses and beacons that are to be
-// named by a charter.
+// The requests to join the fleet: from chips that wait to be enrolled, and from witnesses, mirrors
+// and beacons that wait to be named in a charter.
 #pragma once
 
 #include <map>
@@ -17,29 +17,28 @@ namespace daymark::authority {
 /// which asks only when it starts, lasts longer.
 inline constexpr Millis chip_request_life = days(7);
 inline constexpr Millis helper_request_life = days(30);
-/// Chips that may wait for one host's credential, and for one that speaks for any chip.
+/// How many chips may wait for one host's credential, and for a credential that covers any chip.
 inline constexpr std::size_t host_requests_max = 64;
 inline constexpr std::size_t shared_requests_max = 256;
 
-/// What has come of a chip's wish.
+/// The state of a chip's request.
 struct AdmissionState {
   ChipId chip;
   bool enrolled = false;  ///< the order is accepted: the chip can fetch it from its stream
 };
 
-/// Believes nobody: what is kept was verified, whoever brought it. Only `helpers` and
-/// `sponsor_of` may run beside other calls. References
-/// outlive the desk.
+/// It verifies every request before storing it, whoever posted it. Only `helpers` and `sponsor_of`
+/// may run concurrently with other calls. The references must outlive the object.
 class Admissions {
  public:
   Admissions(Records& records, OrderDesk& orders, Clock& clock)
       : records_(records), orders_(orders), clock_(clock) {}
 
-  /// A new wish, or an old one with more in it; it is submitted once its quorum is met. A chip that
-  /// gives another answer begins anew. Errors: those of parse_admission, check_admission and
-  /// OrderDesk::submit, errc::authority_order_overtaken where the parties sign another draft,
-  /// errc::authority_busy and errc::authority_quota where too many wait,
-  /// errc::authority_chip_denied for another host's chip.
+  /// Stores a new request or adds to a stored one, and submits the enrolment once its quorum is
+  /// met. A different answer from the chip starts the request again. Errors: those of
+  /// parse_admission, check_admission and OrderDesk::submit; errc::authority_order_overtaken if the
+  /// parties are signing another draft; errc::authority_busy and errc::authority_quota if too many
+  /// are waiting; errc::authority_chip_denied for another host's chip.
   [[nodiscard]] Outcome<AdmissionState> take(ByteView message, const Caller& caller = {});
   /// The same for different chips, which are enrolled in one round. The outer error applies to all.
   [[nodiscard]] Outcome<std::vector<Outcome<AdmissionState>>> take_all(
@@ -47,7 +46,7 @@ class Admissions {
   /// The chips that wait, oldest first.
   [[nodiscard]] Outcome<std::vector<Admission>> waiting();
 
-  /// Keeps the latest word of a witness or beacon. Errors: those of open_helper,
+  /// Stores the latest announcement of a witness, mirror or beacon. Errors: those of open_helper,
   /// errc::authority_busy, errc::authority_quota.
   [[nodiscard]] Outcome<Helper> take_helper(ByteView message, const Caller& caller = {});
   /// As signed, oldest first.
@@ -55,7 +54,7 @@ class Admissions {
 
   /// The id of the credential that brought a chip or a helper; empty where none is on record.
   [[nodiscard]] Outcome<std::string> sponsor_of(const ChipId& chip, ByteView helper_key = {});
-  /// From now on the credential speaks for this chip.
+  /// Makes this credential the chip's host.
   [[nodiscard]] Outcome<void> set_host(const ChipId& chip, const std::string& credential);
 
   /// Removes a request. Errors: errc::authority_not_found where no such chip or helper waits.

@@ -23,7 +23,7 @@ Outcome<void> ChipIndex::catch_up(Records& records) {
   while (true) {
     DAYMARK_TRY(const std::vector<ChipRecord> page, records.chips_page({size_, index_page}));
     for (const ChipRecord& record : page) {
-      // Slots count up without gaps: what batches and this index rest on.
+      // Batches and this index rely on slots having no gaps.
       if (record.slot != size_) return refuse(errc::store_constraint, "chips");
       add(record);
     }

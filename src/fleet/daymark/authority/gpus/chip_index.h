@@ -1,5 +1,5 @@
-// The enrolled chips in memory, for what comes too often to ask a database: whose key a message
-// names, and which request of that chip is the newest.
+// An index of the enrolled chips in memory, for lookups that are too frequent for a database: the
+// chip that has a key, and that chip's newest renewal request.
 #pragma once
 
 #include <memory>
@@ -34,13 +34,13 @@ class ChipIndex {
  public:
   ChipIndex();
 
-  /// Takes over the chips that the records hold beyond `size`; costs one short query where there
-  /// are none. Enrolment is the only way in, and no chip changes its key: transfer and release
-  /// leave key and slot as they are (PROTOCOL §2). Errors: errc::store_*.
+  /// Adds the chips that the records have beyond `size`, which costs one short query if there are
+  /// none. Entries never need updating, because a transfer or release changes neither a chip's key
+  /// nor its slot (PROTOCOL §2). Errors: errc::store_*.
   [[nodiscard]] Outcome<void> catch_up(Records& records);
 
-  /// The chip with this id whose key has this id; null where none is enrolled. The signature is to
-  /// be judged by its `key`: eight bytes of a key's hash prove nothing.
+  /// Returns the enrolled chip with this chip ID and key ID, or null. The caller must verify the
+  /// signature with its `key`, because eight bytes of a key's hash prove nothing.
   [[nodiscard]] IndexedChip* find(const KeyId& key, const ChipId& wanted);
   [[nodiscard]] const IndexedChip* find(const KeyId& key, const ChipId& wanted) const;
 

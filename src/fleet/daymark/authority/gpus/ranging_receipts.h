@@ -11,9 +11,8 @@
 
 namespace daymark::authority {
 
-// Collects COSE_Sign1 signatures, so that a lanes::Verifier can verify them together.
-
-/// Accepts exactly the signatures that cbor::verify_sign1 does. It copies what it needs.
+/// Collects COSE_Sign1 signatures, so that a lanes::Verifier can verify them together. It accepts
+/// exactly those that cbor::verify_sign1 does, and copies what it needs.
 class SignatureGroup {
  public:
   /// Returns the signature's index. Errors: errc::cose_signature if the message names another key.

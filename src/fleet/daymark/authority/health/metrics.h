@@ -1,4 +1,4 @@
-// The service's figures in OpenMetrics 1.0.
+// The authority's metrics in the OpenMetrics 1.0 format.
 #pragma once
 
 #include <cstdint>
@@ -50,7 +50,7 @@ struct ExpiryMetric {
 /// Adds the families expiry_timestamp_seconds and expiry_due_timestamp_seconds.
 void put_expiries(Exposition& out, std::span<const ExpiryMetric> expiries);
 
-/// What /metrics shows: counts alone, nothing of a single chip or order.
+/// The content of /metrics. It has only counts, and nothing about a single chip or order.
 struct Figures {
   std::uint64_t log_entries = 0;
   RecordCounts records;

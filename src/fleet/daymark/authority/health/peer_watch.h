@@ -1,4 +1,4 @@
-// What the witnesses and mirrors answered when they were asked last.
+// Queries witnesses and mirrors, and remembers their latest responses.
 #pragma once
 
 #include <map>
@@ -53,10 +53,9 @@ class PeerWatch {
   std::map<std::string, TickMillis> next_turns_ DAYMARK_GUARDED_BY(mutex_);
 };
 
-// Asks witnesses and mirrors for the newest head of a log that they cosigned.
-
-/// At `<origin hash>/checkpoint` (C2SP tlog-witness), else where mirrors of release 810b736 serve
-/// it. Nothing is verified. Errors: those of net::http_get and net::body_of.
+/// Fetches the newest checkpoint of a log that a peer has cosigned, from `<origin hash>/checkpoint`
+/// (C2SP tlog-witness) or else from where mirrors of release 810b736 serve it. Nothing is verified.
+/// Errors: those of net::http_get and net::body_of.
 [[nodiscard]] Outcome<std::string> fetch_peer_head(const std::string& peer_url,
                                                    const std::string& origin,
                                                    const net::HttpLimits& limits = {});

@@ -28,12 +28,10 @@ namespace daymark::authority {
 
 namespace {
 
-// Finds the hosts whose GPUs have stopped attesting.
-
 /// A connected host attests every hour.
 constexpr Millis host_silence_max = hours(6);
 
-/// No order records a release at the charter's end, so only the GPU's own word shows it.
+/// No order records a release at the charter's end, so only the GPU's attestation shows it.
 bool attests_release(ByteView attestation) {
   const Result<cbor::Sign1> message = cbor::parse_sign1(attestation);
   if (!message) return false;
@@ -65,8 +63,9 @@ Outcome<void> add_silent_gpus(Records& records, std::span<const Document> attest
   return {};
 }
 
-/// The longest silent comes first. GPUs that are released or have never attested do not count. It
-/// reads every attestation. Errors: those of the records.
+/// Finds the hosts whose GPUs have stopped attesting, the longest silent first. GPUs that are
+/// released or have never attested do not count. It reads every attestation. Errors: those of the
+/// records.
 Outcome<std::vector<SilentHost>> find_silent_hosts(Records& records, UnixMillis now) {
   constexpr std::size_t at_once = 512;
   DAYMARK_TRY(std::vector<Document> old, records.documents_of_all(DocumentKind::attestation));

@@ -68,8 +68,6 @@ class Geofences {
   std::string problem_;
 };
 
-// Finds the geofences that GPUs will hold after a notice period, from the licences issued so far.
-
 struct HeldFence {
   order::Fence fence;
   std::uint64_t gpus = 0;
@@ -82,10 +80,10 @@ struct HeldFences {
   std::optional<std::uint64_t> next;   ///< The first slot of the next page, if there is one.
 };
 
-/// Replays the recent licences of a page of GPUs, beginning at `first_slot`, through the
-/// reference model, and assumes that each GPU has received the first answer to each of its
-/// requests. A geofence is left out if other terms replace it within the notice period. Errors:
-/// those of the records and the archive.
+/// Finds the geofences that GPUs will hold after a notice period. It replays the recent licences of
+/// a page of GPUs, beginning at `first_slot`, through the reference model, and assumes that each
+/// GPU has received the first answer to each of its requests. A geofence is left out if other terms
+/// replace it within the notice period. Errors: those of the records and the archive.
 [[nodiscard]] Outcome<HeldFences> find_held_fences(Records& records, LeafArchive& archive,
                                                    std::uint64_t first_slot, UnixMillis now,
                                                    const order::Charter& charter);

@@ -1,5 +1,5 @@
-// Licences by schedule: drafts a batch when chips wait for one, and gathers what signers add. It
-// signs nothing: without its quorum a draft stays a draft.
+// Issues licences on a schedule: drafts a batch when chips are waiting for one, and collects the
+// parties' signatures. It signs nothing itself.
 #pragma once
 
 #include <functional>
@@ -13,10 +13,10 @@
 
 namespace daymark::authority {
 
-/// What has come of the open draft.
+/// The state of the open draft.
 struct GatheredSignatures {
   std::size_t signatures = 0;
-  std::optional<Acceptance> accepted;  ///< once the quorum is met: then there is no draft any more
+  std::optional<Acceptance> accepted;  ///< Set once the quorum is met, which closes the draft.
 };
 
 /// Not thread-safe. References outlive the desk.
@@ -27,15 +27,13 @@ class IssueDesk {
             RenewalDesk* renewals = nullptr)
       : batches_(batches), orders_(orders), chips_(chips), clock_(clock), renewals_(renewals) {}
 
-  /// Drafts by `terms` where chips have asked since the last batch, and that was drafted at least
-  /// `every` ago or new chips were enrolled; and in any case once the charter's renewal period has
-  /// passed; true where it did. While requests keep arriving it
-  /// waits for them, ten calls at most. A newer draft takes the place of one that nobody signed.
-  /// Terms that differ from those of the last draft are drafted at once.
-  /// An enrolment does not replace the open draft, unless it was issued before that draft.
-  /// For ten minutes after an outage, late requests do not wait for `every`.
-  /// Call it every second or so.
-  /// Errors: those of BatchDesk::draft.
+  /// Drafts a batch from `terms` if one is due, and returns true if it did. Call it about once a
+  /// second. A batch is due if chips have sent requests since the last one, and either `every` has
+  /// passed or new chips were enrolled. It is always due once the charter's renewal period has
+  /// passed, or if the terms have changed. While requests keep arriving, it waits for a limited
+  /// number of calls. A new draft replaces one that nobody has signed. An enrolment does not
+  /// replace the open draft, unless it was issued before that draft. For ten minutes after an
+  /// outage, late requests do not wait for `every`. Errors: those of BatchDesk::draft.
   [[nodiscard]] Outcome<bool> look(std::string_view terms, Millis every);
 
   using Drafter = std::function<Outcome<BatchDraft>()>;
@@ -54,10 +52,10 @@ class IssueDesk {
   /// does not count as an outage.
   void note_activity(UnixMillis at) { arrived_at_ = at; }
 
-  /// Begins anew, as after a start: another leader may have issued batches in between.
+  /// Resets the state as after a start, because another leader may have issued batches meanwhile.
   void forget();
 
-  /// What waits for signatures, if anything; with those that it has.
+  /// The draft that waits for signatures, if there is one, with the signatures so far.
   [[nodiscard]] const std::optional<BatchDraft>& open() const { return open_; }
 
   [[nodiscard]] UnixMillis drafted_at() const { return drafted_at_; }

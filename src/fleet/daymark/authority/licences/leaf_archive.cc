@@ -83,8 +83,8 @@ Result<BatchFacts> parse_head(ByteView bytes) {
   return out;
 }
 
-/// A batch as it is read: its files stay open, since a chip's leaf is often asked for after
-/// another's.
+/// A batch that is open for reading. Its files stay open, because many chips fetch their leaves in
+/// a row.
 class OpenBatch {
  public:
   OpenBatch(FileCalls& calls, const std::string& folder, const Digest& root, BatchFacts facts)
@@ -106,7 +106,7 @@ class OpenBatch {
     return {};
   }
 
-  /// Within the batch and not empty.
+  /// `page` must be within the batch and not empty.
   [[nodiscard]] Outcome<LeafList> page(const Page& page) const {
     DAYMARK_TRY(LeafList out, read(page));
     const std::vector<Digest> hashes = hash_all(out);
@@ -115,7 +115,7 @@ class OpenBatch {
     return out;
   }
 
-  /// Within the batch and not empty.
+  /// `page` must be within the batch and not empty.
   [[nodiscard]] Outcome<std::vector<ArchivedLeaf>> proven_page(const Page& page) const {
     DAYMARK_TRY(LeafList leaves, read(page));
     const std::vector<Digest> hashes = hash_all(leaves);
@@ -167,7 +167,7 @@ class OpenBatch {
     const std::uint64_t count = std::min(page.limit, facts_.leaves - page.after);
     std::vector<Byte> ends((count + 1) * end_size);
     const std::span<Byte> all(ends);
-    // The first leaf begins where nothing ended before.
+    // `ends` has no entry for the start of the first leaf.
     const bool at_start = page.after == 0;
     const std::span<Byte> stored = at_start ? all.subspan(end_size) : all;
     DAYMARK_CHECK(ends_.read(stored, at_start ? 0 : (page.after - 1) * end_size));
@@ -190,7 +190,7 @@ class OpenBatch {
   OpenFile nodes_;
 };
 
-/// Writes a batch to a folder of its own and puts it into its place.
+/// Writes a batch to a temporary directory, and then renames that.
 class FolderWriter final : public LeafWriter {
  public:
   FolderWriter(FileCalls& calls, std::string archive, const std::string& part)
@@ -242,7 +242,7 @@ class FolderWriter final : public LeafWriter {
  private:
   Outcome<void> place(const std::string& target) {
     FileKind kind{};
-    // The same leaves again: what is there is as good.
+    // A batch with this root has the same leaves, so the stored one is kept.
     if (calls_.kind_of(target, kind) == 0) return {};
     if (calls_.rename(part_, target) != 0) return not_written(target);
     placed_ = true;
@@ -340,7 +340,7 @@ class FolderArchive final : public LeafArchive {
     if (calls_.rename(path_of(root), part) != 0) {
       return errno == ENOENT ? Outcome<void>{} : not_written(path_of(root));
     }
-    // Out of its place for good before anything in it goes.
+    // The rename must be durable before any file of the batch is removed.
     DAYMARK_CHECK(sync_folder(calls_, folder_));
     return on_disk::remove_flat_folder(calls_, part);
   }

@@ -1,5 +1,5 @@
-// The leaves of licence batches, drafted and issued: an interface, so that a plain one in memory
-// can serve the same tests.
+// Stores the leaves of drafted and issued licence batches. It is an interface, with implementations
+// for a directory, for PostgreSQL and for tests.
 #pragma once
 
 #include <cstdint>
@@ -31,14 +31,14 @@ struct ArchivedLeaf {
   std::vector<Digest> path;
 };
 
-/// Takes the leaves of one batch in the order of their slots. What is not finished leaves nothing
-/// behind. Errors: errc::file_not_written. Not thread-safe; must not outlive its archive.
+/// Takes the leaves of one batch in the order of their slots. An unfinished batch is discarded.
+/// Errors: errc::file_not_written. It is not thread-safe, and must not outlive its archive.
 class LeafWriter {
  public:
   virtual ~LeafWriter() = default;
 
   [[nodiscard]] virtual Outcome<void> add(ByteView leaf) = 0;
-  /// Root and number of the leaves, which are durable when it returns. Only once.
+  /// Returns the root and the number of the leaves, which are then durable. Call it only once.
   [[nodiscard]] virtual Outcome<order::BatchContent> finish(std::uint64_t slots,
                                                             UnixMillis until) = 0;
 };
@@ -55,8 +55,8 @@ class LeafArchive {
   [[nodiscard]] virtual Outcome<std::optional<BatchFacts>> find(const Digest& root) = 0;
   /// Errors: errc::authority_not_found where batch or index are unknown.
   [[nodiscard]] virtual Outcome<ArchivedLeaf> leaf(const Digest& root, LeafIndex index) = 0;
-  /// The leaves that follow the first `after`, at most `limit` of them and no more than
-  /// leaf_page_bytes together, but for one; none behind the last. Errors:
+  /// Returns at most `limit` leaves after the first `after`, and none past the end. Their total
+  /// size is at most leaf_page_bytes, but one leaf is always allowed. Errors:
   /// errc::authority_not_found.
   [[nodiscard]] virtual Outcome<LeafList> page(const Digest& root, const Page& page) = 0;
   /// The same leaves, each with its path: what handing out a whole batch needs.
@@ -82,7 +82,7 @@ inline constexpr std::size_t leaf_page_bytes = 4UL << 20;
 [[nodiscard]] Outcome<std::unique_ptr<LeafArchive>> open_leaf_archive(FileCalls& calls,
                                                                       const std::string& folder);
 
-/// The same for reading alone, beside the process that writes it: nothing is made or removed.
+/// Opens the same directory read-only, while another process may be writing to it.
 [[nodiscard]] std::unique_ptr<LeafArchive> view_leaf_archive(FileCalls& calls,
                                                              const std::string& folder);
 

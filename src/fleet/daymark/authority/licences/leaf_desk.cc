@@ -76,8 +76,8 @@ Outcome<void> LeafDesk::visit(const ChipRecord& chip, const TakeLeaf& take) {
   }
 }
 
-/// Leaf i belongs to slot i where no chip was left out; each one left out before it moves a leaf by
-/// one place to the front.
+/// Leaf i belongs to slot i unless chips were left out. Each omitted chip moves the later leaves
+/// one place forward.
 Outcome<bool> LeafDesk::visit_batch(const ChipRecord& chip, const IssuedBatch& batch,
                                     const TakeLeaf& take) {
   const BatchPlace& place = batch.place;

@@ -1,4 +1,4 @@
-// Hands out leaves: which batch a chip's leaf is in, and all leaves of a batch.
+// Looks up a chip's leaf in the licence batches, and lists the leaves of a batch.
 #pragma once
 
 #include <functional>
@@ -33,12 +33,12 @@ class LeafDesk {
 
   /// The leaf of the newest public batch that has one for the chip.
   [[nodiscard]] Outcome<std::optional<LeafRecord>> newest(const ChipRecord& chip);
-  /// The newest leaf with this licence id, also while a newer one is on its way.
+  /// The newest leaf with this licence ID, even if a later licence has been issued.
   [[nodiscard]] Outcome<std::optional<LeafRecord>> former(const ChipRecord& chip,
                                                           std::uint64_t licence);
   /// Leaves of a batch, drafted or issued. Errors: errc::authority_not_found.
   [[nodiscard]] Outcome<LeafPage> page(const Digest& root, const Page& page);
-  /// Removes the drafts that nobody brought to the log in time.
+  /// Removes the drafts that were not logged in time.
   [[nodiscard]] Outcome<void> remove_stale_drafts(UnixMillis now);
 
  private:

@@ -27,7 +27,7 @@ std::unexpected<Failure> not_written(const std::string& path) {
 }
 
 OpenFile::~OpenFile() {
-  const int error = errno;  // what failed before is still to be said
+  const int error = errno;  // The caller may still report an earlier error.
   if (is_open()) calls_.close(file_);
   errno = error;
 }

@@ -46,7 +46,7 @@ class BufferedFile {
  public:
   BufferedFile(FileCalls& calls, const std::string& path);
 
-  /// Before all else: whether it could be made.
+  /// Call this first, to learn whether the file could be created.
   [[nodiscard]] Outcome<void> check() const;
   [[nodiscard]] Outcome<void> add(ByteView content);
   /// Durable when it returns.

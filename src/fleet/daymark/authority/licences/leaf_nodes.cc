@@ -18,8 +18,7 @@ std::uint64_t middle_of(Subtree range) {
   return range.start + std::bit_floor(width_of(range) - 1);
 }
 
-/// The hash of a range that begins where trees split: a row of full subtrees, joined from the
-/// right.
+/// The hash of a range that starts at a subtree boundary: its full subtrees, joined from the right.
 Outcome<Digest> stored_hash(Subtree range, const StoredNode& node) {
   if (width_of(range) == 0) return tlog::empty_root();
   const auto level = static_cast<unsigned>(std::countr_zero(width_of(range)));
@@ -34,8 +33,8 @@ Outcome<Digest> stored_hash(Subtree range, const StoredNode& node) {
   return hash;
 }
 
-/// Called with a range that is not apart from the given one, its middle, and the hashes of its
-/// halves; smaller ranges first.
+/// Is called for each range that overlaps the given one, with its middle and the hashes of its
+/// halves. Smaller ranges come first.
 using JoinSink =
     std::function<void(Subtree, std::uint64_t middle, const Digest& left, const Digest& right)>;
 

@@ -1,4 +1,4 @@
-// Paths and roots of a batch's tree out of single stored hashes.
+// Computes the root and the inclusion paths of a batch's Merkle tree from stored node hashes.
 #pragma once
 
 #include <functional>
@@ -13,7 +13,7 @@ namespace daymark::authority {
 /// The hash of the full subtree of 2^level leaves at `position` of its level, as it is stored.
 using StoredNode = std::function<Outcome<Digest>(unsigned level, std::uint64_t position)>;
 
-/// Leaves that lie one behind the other in a tree: where they begin and their hashes.
+/// Consecutive leaves of a tree: the index of the first, and their hashes.
 struct LeafRange {
   LeafIndex first;
   std::span<const Digest> leaves;
@@ -25,9 +25,9 @@ struct RangePaths {
   std::vector<std::vector<Digest>> paths;  ///< of each leaf to that root, leaf first
 };
 
-/// The root of a tree of `size` leaves, those of the range, which lies within it, hashed as given,
-/// and the rest as stored: it is the tree's own root only where the given ones are its leaves. Asks
-/// for a few hashes a level. Errors: those of `node`.
+/// Computes the root of a tree of `size` leaves from the hashes in `range`, which must lie within
+/// the tree, and from stored nodes for the rest. The result is the tree's real root only if the
+/// given leaves are correct. It reads a few nodes for each level. Errors: those of `node`.
 [[nodiscard]] Outcome<Digest> root_around(const LeafRange& range, TreeSize size,
                                           const StoredNode& node);
 

@@ -11,8 +11,8 @@
 
 namespace daymark::authority {
 
-/// A request of an enrolled chip whose signature is yet to be judged.
-struct RenewalDesk::Asked {
+/// A request of an enrolled chip whose signature has not been verified yet.
+struct RenewalDesk::Incoming {
   std::size_t place = 0;  ///< in its group
   ByteView message;
   ByteView covered;  ///< by the signature
@@ -56,48 +56,49 @@ Outcome<std::vector<RenewalVerdict>> RenewalDesk::take(std::span<const ByteView>
       }));
   MutableBytes space = space_;
   std::vector<RenewalVerdict> out;
-  std::vector<Asked> asked;
+  std::vector<Incoming> incoming;
   out.reserve(messages.size());
-  asked.reserve(messages.size());
+  incoming.reserve(messages.size());
   for (const ByteView message : messages) {
-    Result<Asked> one = read(message, space);
+    Result<Incoming> one = read(message, space);
     out.emplace_back(one ? fail(errc::cose_signature, field::cose_signature_field)
                          : fail(one.error()));
     if (!one) continue;
     one->place = out.size() - 1;
-    asked.push_back(*one);
+    incoming.push_back(*one);
   }
-  const std::span<bool> valid = std::span(*valid_).first(asked.size());
-  verify(asked, valid);
+  const std::span<bool> valid = std::span(*valid_).first(incoming.size());
+  verify(incoming, valid);
   std::size_t genuine = 0;
-  for (std::size_t i = 0; i < asked.size(); ++i) {
-    if (valid[i]) asked[genuine++] = asked[i];
+  for (std::size_t i = 0; i < incoming.size(); ++i) {
+    if (valid[i]) incoming[genuine++] = incoming[i];
   }
-  asked.resize(genuine);
-  DAYMARK_CHECK(shared_ == nullptr ? keep_in_book(asked, out) : keep_shared(asked, out));
+  incoming.resize(genuine);
+  DAYMARK_CHECK(shared_ == nullptr ? keep_in_book(incoming, out) : keep_shared(incoming, out));
   return out;
 }
 
-Outcome<void> RenewalDesk::keep_in_book(std::span<const Asked> asked,
+Outcome<void> RenewalDesk::keep_in_book(std::span<const Incoming> incoming,
                                         std::span<RenewalVerdict> out) {
-  for (const Asked& one : asked)
+  for (const Incoming& one : incoming)
     out[one.place] = settle(one);
   return write();
 }
 
-Outcome<void> RenewalDesk::keep_shared(std::span<const Asked> asked,
+Outcome<void> RenewalDesk::keep_shared(std::span<const Incoming> incoming,
                                        std::span<RenewalVerdict> out) {
   std::vector<SlotRequest> requests;
-  requests.reserve(asked.size());
-  for (const Asked& one : asked) {
+  requests.reserve(incoming.size());
+  for (const Incoming& one : incoming) {
     const Digest hash = order::request_hash(one.message);
     requests.push_back(
         {one.slot, {one.counter, hash, one.message.size(), one.licence}, one.message});
   }
   DAYMARK_TRY(const std::vector<bool> is_kept, shared_->put(requests));
-  for (std::size_t i = 0; i < asked.size(); ++i) {
-    out[asked[i].place] = is_kept[i] ? RenewalVerdict(requests[i].facts.hash)
-                                     : fail(errc::authority_document_old, field::renewal_request);
+  for (std::size_t i = 0; i < incoming.size(); ++i) {
+    out[incoming[i].place] = is_kept[i]
+                                 ? RenewalVerdict(requests[i].facts.hash)
+                                 : fail(errc::authority_document_old, field::renewal_request);
   }
   return {};
 }
@@ -133,43 +134,43 @@ Outcome<Digest> RenewalDesk::take_one(ByteView message) {
   return about(verdicts.front(), "request");
 }
 
-/// Puts what the signature covers at the front of `space` and takes it off.
-Result<RenewalDesk::Asked> RenewalDesk::read(ByteView message, MutableBytes& space) {
+/// Writes the signed bytes to the front of `space`, and advances `space` past them.
+Result<RenewalDesk::Incoming> RenewalDesk::read(ByteView message, MutableBytes& space) {
   DAYMARK_TRY(const ParsedRenewal parsed, parse_signed_renewal(message));
   const MutexLock lock(chips_mutex_);
   const std::optional<std::uint64_t> slot = chips_.slot_of(parsed.message.key, parsed.request.chip);
   if (!slot) return fail(errc::authority_chip_unknown);
-  Asked out{.place = 0,
-            .message = message,
-            .covered = {},
-            .signature = parsed.message.signature,
-            .counter = parsed.request.counter,
-            .licence = parsed.request.licence,
-            .slot = *slot,
-            .chip = chips_.at(*slot)};
+  Incoming out{.place = 0,
+               .message = message,
+               .covered = {},
+               .signature = parsed.message.signature,
+               .counter = parsed.request.counter,
+               .licence = parsed.request.licence,
+               .slot = *slot,
+               .chip = chips_.at(*slot)};
   DAYMARK_TRY(out.covered, cbor::signed_bytes(parsed.message, order::renewal_purpose, space));
   space = space.subspan(out.covered.size());
   return out;
 }
 
-void RenewalDesk::verify(std::span<const Asked> asked, std::span<bool> valid) const {
+void RenewalDesk::verify(std::span<const Incoming> incoming, std::span<bool> valid) const {
   std::vector<lanes::SignedMessage> signatures;
-  signatures.reserve(asked.size());
-  for (const Asked& one : asked)
+  signatures.reserve(incoming.size());
+  for (const Incoming& one : incoming)
     signatures.push_back({&one.chip->key, one.covered, &one.signature});
   verifier_->verify(signatures, valid);
 }
 
-/// The rule of counters, for a request that its chip did sign.
-RenewalVerdict RenewalDesk::settle(const Asked& asked) {
-  IndexedChip& chip = *asked.chip;
-  const Digest hash = order::request_hash(asked.message);
+/// Compares a verified request's counter with that of the chip's newest request.
+RenewalVerdict RenewalDesk::settle(const Incoming& incoming) {
+  IndexedChip& chip = *incoming.chip;
+  const Digest hash = order::request_hash(incoming.message);
   if (chip.has_asked() && chip.newest.hash == hash) return hash;
-  if (chip.has_asked() && asked.counter <= chip.newest.counter) {
+  if (chip.has_asked() && incoming.counter <= chip.newest.counter) {
     return fail(errc::authority_document_old, field::renewal_request);
   }
-  replace(chip, {asked.counter, hash, asked.message.size(), asked.licence});
-  fresh_.push_back(asked.message);
+  replace(chip, {incoming.counter, hash, incoming.message.size(), incoming.licence});
+  fresh_.push_back(incoming.message);
   return hash;
 }
 
@@ -180,13 +181,13 @@ void RenewalDesk::replace(IndexedChip& chip, const NewestRequest& newest) {
   chip.newest = newest;
 }
 
-/// Writes what is fresh, or forgets it.
+/// Writes the new requests, or rolls them back if that fails.
 Outcome<void> RenewalDesk::write() {
   const Outcome<void> written = fresh_.empty() ? Outcome<void>{} : book_.add(fresh_);
   if (!written) undo();
   fresh_.clear();
   former_.clear();
-  // The group is durable: what cleaning could not do now, a later group tries again.
+  // The group is durable already, so a failed compaction is only retried after a later group.
   if (written && book_.worth_cleaning(live_bytes_)) {
     (void)book_.clean([this](ByteView request) { return is_newest(request); });
   }
@@ -201,8 +202,9 @@ void RenewalDesk::undo() {
   }
 }
 
-/// One of the book's requests at the start. They were judged when they came. Of two with the same
-/// counter the later was acknowledged: the earlier failed to be written, and half did.
+/// Loads a stored request at startup. It was verified when it arrived. Of two with the same
+/// counter, the later one was acknowledged, and the earlier one is left from a write that reported
+/// failure.
 void RenewalDesk::recall(ByteView request) {
   const Result<ParsedRenewal> parsed = parse_signed_renewal(request);
   if (!parsed) return;

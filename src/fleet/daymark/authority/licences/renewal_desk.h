@@ -1,5 +1,5 @@
-// Takes renewal requests of chips, one or thousands at once: read strictly, verified together, made
-// durable as one group, each with a verdict of its own.
+// Accepts the chips' renewal requests, up to thousands at once. A group is verified together and
+// made durable in one write, and each request gets its own verdict.
 #pragma once
 
 #include <array>
@@ -20,9 +20,10 @@ namespace daymark::authority {
 
 static_assert(signed_request_max <= booked_request_max);
 
-/// Keeps the newest request of each chip: one with a later counter replaces it, the same again is
-/// no replay, and of two with one counter the second is a copy's. The answer to a group is the same
-/// as if its requests had come one by one. Thread-safe if the records are.
+/// Keeps the newest request of each chip. A request with a higher counter replaces it, and the same
+/// request may be repeated. A different request with the same counter is refused, because it must
+/// come from a cloned chip. A group gets the same verdicts as if its requests had come one by one.
+/// Thread-safe if the records are.
 class RenewalDesk {
  public:
   /// What a desk works on; `records` outlives it.
@@ -48,12 +49,12 @@ class RenewalDesk {
   /// A group of one.
   [[nodiscard]] Outcome<Digest> take_one(ByteView message);
 
-  /// Takes over the chips and requests that other replicas took; costs a row for each chip where
-  /// requests are shared. Errors: errc::store_*.
+  /// Loads the chips and requests that other replicas have accepted. If requests are shared, it
+  /// reads a row for each chip. Errors: errc::store_*.
   [[nodiscard]] Outcome<void> catch_up();
 
-  /// Rises with every new request that any replica takes; none where this desk is alone. Takes over
-  /// new chips, too. Errors: errc::store_*.
+  /// Returns a count that rises with every new request at any replica, or nothing if there are no
+  /// replicas. It also loads new chips. Errors: errc::store_*.
   [[nodiscard]] Outcome<std::optional<std::uint64_t>> taken_by_all();
 
   /// Chips and their newest requests; shared ones as of the last catch_up. The caller may keep the
@@ -69,7 +70,7 @@ class RenewalDesk {
   [[nodiscard]] const RequestBook& book() const DAYMARK_NO_THREAD_SAFETY_ANALYSIS { return book_; }
 
  private:
-  struct Asked;
+  struct Incoming;
 
   /// What a chip's entry held before a group.
   struct Former {
@@ -82,15 +83,15 @@ class RenewalDesk {
   [[nodiscard]] Outcome<void> index_new_chips() DAYMARK_EXCLUDES(chips_mutex_);
   void recall(ByteView request) DAYMARK_REQUIRES(take_mutex_);
   [[nodiscard]] bool is_newest(ByteView request) const DAYMARK_EXCLUDES(chips_mutex_);
-  [[nodiscard]] Result<Asked> read(ByteView message, MutableBytes& space)
+  [[nodiscard]] Result<Incoming> read(ByteView message, MutableBytes& space)
       DAYMARK_EXCLUDES(chips_mutex_);
-  void verify(std::span<const Asked> asked, std::span<bool> valid) const;
-  [[nodiscard]] Outcome<void> keep_shared(std::span<const Asked> asked,
+  void verify(std::span<const Incoming> incoming, std::span<bool> valid) const;
+  [[nodiscard]] Outcome<void> keep_shared(std::span<const Incoming> incoming,
                                           std::span<RenewalVerdict> out);
-  [[nodiscard]] Outcome<void> keep_in_book(std::span<const Asked> asked,
+  [[nodiscard]] Outcome<void> keep_in_book(std::span<const Incoming> incoming,
                                            std::span<RenewalVerdict> out)
       DAYMARK_REQUIRES(take_mutex_);
-  [[nodiscard]] RenewalVerdict settle(const Asked& asked) DAYMARK_REQUIRES(take_mutex_);
+  [[nodiscard]] RenewalVerdict settle(const Incoming& incoming) DAYMARK_REQUIRES(take_mutex_);
   void replace(IndexedChip& chip, const NewestRequest& newest) DAYMARK_REQUIRES(take_mutex_);
   [[nodiscard]] Outcome<void> write() DAYMARK_REQUIRES(take_mutex_);
   void undo() DAYMARK_REQUIRES(take_mutex_);

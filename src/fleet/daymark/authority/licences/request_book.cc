@@ -19,7 +19,7 @@ const std::string requests_folder = "requests";
 constexpr std::size_t segment_name_length = 20;
 constexpr std::size_t group_head = 1 + sizeof(std::uint32_t) + sizeof(Digest);
 constexpr std::size_t request_head = sizeof(std::uint16_t);
-/// Segments of few bytes, as starts leave them, that are let be.
+/// Every start leaves a short segment. This many are tolerated before compaction.
 constexpr std::uint64_t short_segments_max = 16;
 
 std::string segment_path(std::uint64_t number) {
@@ -40,7 +40,7 @@ void append_number(std::vector<Byte>& out, Unsigned value) {
   out.insert(out.end(), bytes.begin(), bytes.end());
 }
 
-/// Takes a request off the front of a group's content.
+/// Removes the first request from a group's content, and returns it.
 std::optional<ByteView> cut_request(ByteView& content) {
   if (content.size() < request_head) return std::nullopt;
   const std::size_t length = get_big_endian<std::uint16_t>(content.first<request_head>());
@@ -50,7 +50,8 @@ std::optional<ByteView> cut_request(ByteView& content) {
   return out;
 }
 
-/// Adds the requests of a whole group; false, and nothing added, where its content is no list.
+/// Adds the requests of a complete group. If its content is malformed, it adds none and returns
+/// false.
 bool read_content(ByteView content, std::vector<ByteView>& out) {
   const std::size_t before = out.size();
   while (!content.empty()) {
@@ -101,7 +102,7 @@ SegmentPart parse_segment(ByteView segment) {
   while (const auto group = find_group(segment)) {
     segment = segment.subspan(group_head + group->content.size());
     if (!group->is_whole || !read_content(group->content, out.requests)) {
-      // A torn head may give any length: what it leads to is a group by chance alone never.
+      // A torn header may give any length, but what follows cannot be a valid group by chance.
       const auto next = find_group(segment);
       out.is_damaged = next && next->is_whole;
       break;
@@ -152,7 +153,7 @@ bool RequestBook::worth_cleaning(std::uint64_t live) const {
 
 Outcome<void> RequestBook::clean(const Keeps& keeps) {
   const std::string oldest = segment_path(segments_.front().number);
-  // A segment that failed from its first byte on may be no file at all.
+  // If the first write to a segment failed, its file may not exist.
   if (disk_->exists(oldest)) {
     DAYMARK_TRY(const std::vector<Byte> content, disk_->read(oldest));
     SegmentPart part = parse_segment(content);

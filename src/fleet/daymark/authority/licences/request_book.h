@@ -28,7 +28,7 @@ inline constexpr std::size_t booked_request_max = 1024;
 /// A part of a segment that reads as a sequence of whole groups.
 struct SegmentPart {
   std::vector<ByteView> requests;  ///< views into the segment
-  bool is_damaged = false;  ///< a group is wrong and another stands behind it: no crash does that
+  bool is_damaged = false;         ///< A bad group precedes a valid one, which no crash causes.
 };
 
 /// The requests of a segment up to the first group that is not whole.
@@ -44,8 +44,8 @@ class RequestBook {
                        std::uint64_t segment_bytes = request_segment_bytes)
       : disk_(std::move(disk)), segment_bytes_(segment_bytes) {}
 
-  /// Shows every request in the book, oldest first. Call it once, before all else.
-  /// Errors: errc::file_not_read, errc::authority_requests_damaged.
+  /// Visits every stored request, oldest first. Call it once, before any other function. Errors:
+  /// errc::file_not_read, errc::authority_requests_damaged.
   [[nodiscard]] Outcome<void> open(const Visit& visit);
 
   /// Adds a group. All of it is durable when it returns; with errc::file_not_written a crash may
@@ -56,8 +56,8 @@ class RequestBook {
   /// number of bytes of all newest requests.
   [[nodiscard]] bool worth_cleaning(std::uint64_t live) const;
 
-  /// Frees the oldest segment: what `keeps` says yes to is added anew first. Once for each group is
-  /// enough. Errors: errc::file_*; nothing is lost then.
+  /// Removes the oldest segment, after appending again the requests that `keeps` selects. One call
+  /// for each group is enough. Errors: errc::file_*, in which case nothing is lost.
   [[nodiscard]] Outcome<void> clean(const Keeps& keeps);
 
   /// Bytes on disk.

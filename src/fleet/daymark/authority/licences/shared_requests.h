@@ -15,14 +15,15 @@ struct SlotRequest {
   ByteView message;  ///< empty where only the facts were asked for
 };
 
-/// The store applies the rule of counters, since no authority sees all requests. Not thread-safe.
+/// The store compares the counters, because no single replica sees all requests. Not thread-safe.
 /// Errors: errc::store_*.
 class SharedRequests {
  public:
   virtual ~SharedRequests() = default;
 
-  /// For each request, as if they came one by one: whether it is its chip's newest now, by a higher
-  /// counter or by being that one again. All are durable when it returns.
+  /// Stores the requests as if they came one by one. Returns for each whether it is now its chip's
+  /// newest, because it has a higher counter or repeats the newest. All are durable when it
+  /// returns.
   [[nodiscard]] virtual Outcome<std::vector<bool>> put(std::span<const SlotRequest> requests) = 0;
 
   /// The facts of the requests from slot `page.after` on, sorted by slot.

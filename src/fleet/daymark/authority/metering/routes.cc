@@ -19,10 +19,8 @@ namespace daymark::authority::metering {
 
 namespace {
 
-// When each GPU joined and left the fleet, according to the log (PROTOCOL §15.1).
-
-/// It knows the departures that were logged when it was loaded. Errors: those of Records, and
-/// errc::cbor_* for a damaged order.
+/// Knows when each GPU joined and left the fleet, according to the log at the time of loading
+/// (PROTOCOL §15.1). Errors: those of Records, and errc::cbor_* for a damaged order.
 class Members {
  public:
   /// The authority must outlive the result.

@@ -1,4 +1,5 @@
-// Derives one GPU's usage from the differences between its attestations.
+// Derives each GPU's usage from the differences between its attestations, and adds it to the
+// fleet's history, which has a bounded number of intervals.
 #pragma once
 
 #include <array>
@@ -13,8 +14,6 @@
 #include "daymark/governor/state.h"
 
 namespace daymark::authority::metering {
-
-// The fleet's usage over time, in a bounded number of intervals.
 
 inline constexpr std::array history_steps{minutes(1), minutes(10), hours(1), hours(4)};
 /// Each step keeps this many past intervals, which is 30 days of the longest.

@@ -16,7 +16,7 @@ Outcome<StoredAppeal> AppealDesk::submit(ByteView envelope) {
   for (const StoredAppeal& stored : known) {
     if (stored.hash == appeal.hash) return stored;
   }
-  // Chips take one; the log needs no more.
+  // A chip accepts only one appeal against an order, so no second one is logged.
   if (!known.empty()) return refuse(errc::gov_appealed, to_hex(appeal.order));
   DAYMARK_CHECK(check_order(appeal.order));
   StoredAppeal out{.hash = appeal.hash,

@@ -49,7 +49,7 @@ void CharterChain::add(const Amendment& amendment, ByteView next) {
                   restriction_rules_of(next)});
   std::vector<const CharterLink*>& chain = versions_.emplace_back(1, &all_.front());
   while (const CharterLink* const following = successor_of(chain.back()->charter.hash)) {
-    // Revisions rise, so that nothing lawful leads back.
+    // Revisions only rise, so valid amendments cannot form a cycle.
     if (chain.size() == all_.size()) break;
     chain.push_back(following);
   }

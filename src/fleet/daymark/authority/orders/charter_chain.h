@@ -1,4 +1,4 @@
-// The charters of a fleet, one after the other, as its chips come to hold them.
+// The charters of a fleet, in the order in which they take effect.
 #pragma once
 
 #include <deque>
@@ -11,7 +11,7 @@
 
 namespace daymark::authority {
 
-/// A charter and the time from which it binds.
+/// A charter and the time at which it takes effect.
 struct DatedCharter {
   UnixMillis from;
   std::vector<Byte> encoded;
@@ -45,8 +45,8 @@ struct CharterLink {
   RestrictionRules rules = {};  // NOLINT(readability-redundant-member-init)
 };
 
-/// Of two amendments of one charter the first logged counts, whichever was taken in first (PROTOCOL
-/// §2.2). References, pointers and spans stay valid while it grows. Thread-safe.
+/// If a charter has two amendments, the one that was logged first counts, whichever was added first
+/// (PROTOCOL §2.2). References, pointers and spans stay valid while it grows. Thread-safe.
 class CharterChain {
  public:
   explicit CharterChain(std::vector<Byte> first);
@@ -64,7 +64,7 @@ class CharterChain {
   [[nodiscard]] std::span<const CharterLink* const> links() const;
 
   [[nodiscard]] const DatedCharter& in_force(UnixMillis now) const;
-  /// The one that binds next; null where none waits.
+  /// The charter that takes effect next, or null if none is pending.
   [[nodiscard]] const DatedCharter* waiting(UnixMillis now) const;
   /// Any charter that was taken in; null where none has this hash.
   [[nodiscard]] const DatedCharter* find(const Digest& hash) const;
@@ -91,10 +91,10 @@ class CharterChain {
 /// before the third edition.
 [[nodiscard]] Digest lineage_of(const CharterChain& charters, const Digest& charter);
 
-/// Whether a charter had bound at a time, and whether another had taken its place by then.
+/// Whether a charter is not yet in force, in force, or replaced at some time.
 enum class Term { ahead, held, left };
 
-/// The term of a charter; `left` for one that is no link, since no chip ever holds it.
+/// A charter that is not in the chain counts as `left`, because no chip ever has it.
 [[nodiscard]] Term term_at(const CharterChain& charters, const Digest& charter, UnixMillis time);
 
 }  // namespace daymark::authority

@@ -1,4 +1,5 @@
-// Asks all witnesses and mirrors at once, so that one that hangs holds up no other.
+// Requests cosignatures from all witnesses and mirrors at once, so that one that hangs does not
+// delay the others.
 #pragma once
 
 #include <condition_variable>
@@ -17,7 +18,7 @@
 
 namespace daymark::authority {
 
-/// What a peer said to a checkpoint.
+/// A peer's response to a checkpoint.
 struct PeerAnswer {
   Outcome<std::string> cosigned = refuse(errc::net_timeout, "");
   std::string head;  ///< the checkpoint that it serves, where it claims to be ahead of the log

@@ -12,8 +12,8 @@ struct Due {
   Digest order{};
 };
 
-/// Whether an order outlives its charter, which was left then: firmware stays approved, and a chip
-/// that was sold or released is gone.
+/// Whether an order still applies after its charter was replaced. Firmware stays approved, and a
+/// transfer or release stays in effect.
 bool outlives(const BindingOrder& order, UnixMillis left_at) {
   if (!order.place) return true;
   return order.place == order::OrderPlace::firmware && order.binds_at < left_at;
@@ -29,7 +29,7 @@ class DueList {
         held_(position_in(links_, chip.charter) % links_.size()) {}
 
   void add_orders(const OrderIndex& index, const ChipId& chip) {
-    // A transfer takes a chip along although an amendment has bound meanwhile.
+    // A transfer applies to a chip even if an amendment has taken effect meanwhile.
     if (held_ > 0 && !links_[held_]->rules.inherits()) {
       for (const BindingOrder& order : index.counting(links_[held_ - 1]->charter.hash, chip))
         if (order.kind == order::OrderKind::transfer) due_.push_back({order.logged, order.hash});

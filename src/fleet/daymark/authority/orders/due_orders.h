@@ -1,4 +1,4 @@
-// What a chip has to be handed, whatever it took before (PROTOCOL §2.3).
+// Selects the orders that a chip must receive, regardless of which it already has (PROTOCOL §2.3).
 #pragma once
 
 #include "daymark/authority/orders/charter_chain.h"
@@ -13,10 +13,10 @@ struct Holding {
   Digest charter{};
 };
 
-/// Hashes in the order of the log: every amendment from the charter that the chip holds on; under
-/// the charter in force what counts for it; of those left behind the firmware that was in force and
-/// what took the chip away. A charter that is not known here may have been replaced by an earlier
-/// amendment: then from the first one on.
+/// Returns hashes in the order of the log: every amendment since the chip's charter, the orders
+/// that count for it under the charter in force, and from replaced charters the last firmware order
+/// and any transfer or release. An unknown charter may have lost to an amendment that was logged
+/// earlier, so the list then starts at the first charter.
 [[nodiscard]] std::vector<Digest> due_orders(const CharterChain& charters, const OrderIndex& orders,
                                              const Holding& chip, UnixMillis now);
 

@@ -1,4 +1,5 @@
-// Takes findings in, makes them public, and looks up what a denial cites (PROTOCOL §4.3).
+// Accepts findings, publishes them in the log, and looks up the one that a denial cites (PROTOCOL
+// §4.3).
 #pragma once
 
 #include "daymark/authority/orders/order_desk.h"

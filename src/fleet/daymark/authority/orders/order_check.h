@@ -1,5 +1,5 @@
-// What the authority asks of an order before it stores it, beyond the one judge of all (PROTOCOL
-// §1.2, §2).
+// The checks that the authority makes before it stores an order: order::check_lawful, which all
+// verifiers share, and some of its own (PROTOCOL §1.2, §2).
 #pragma once
 
 #include "daymark/authority/licences/leaf_archive.h"
@@ -14,12 +14,12 @@ namespace daymark::authority {
 [[nodiscard]] Outcome<order::Lawful> judge(const ParsedFile& parsed, const order::Charter& charter,
                                            UnixMillis logged_at);
 
-/// The whole test of charters (order/charter/check.h) on the one that an amendment or a transfer
-/// brings; other orders pass. Errors: the first finding's.
+/// Runs all checks of order/charter/check.h on the new charter in an amendment or a transfer. Other
+/// orders pass. Errors: that of the first finding.
 [[nodiscard]] Outcome<void> check_next_charter(const ParsedFile& parsed);
 
-/// Checks that chips take every licence of a batch that is logged now. Errors: those of
-/// governor::check_licence and errc::gov_leaf_over, with the chip; those of the archive.
+/// Checks that chips would accept every licence of a batch that is logged now. Errors: those of
+/// governor::check_licence and errc::gov_leaf_over, with the chip as subject; those of the archive.
 [[nodiscard]] Outcome<void> check_leaves(LeafArchive& archive, const Digest& root,
                                          const order::Charter& charter, UnixMillis now);
 

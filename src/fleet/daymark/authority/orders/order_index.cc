@@ -10,12 +10,12 @@ namespace {
 
 using order::OrderPlace;
 
-/// What a chip decides by, too: of two issued in one second the greater hash counts.
+/// Compares as a chip does: of two orders from the same second, the greater hash wins.
 bool is_later(const BindingOrder& order, const BindingOrder& other) {
   return std::tie(order.issued, order.hash) > std::tie(other.issued, other.hash);
 }
 
-/// What holds until a later one binds.
+/// Whether an order of this place stays in force until a later one takes effect.
 bool stands(OrderPlace place) {
   return place == OrderPlace::policy || place == OrderPlace::firmware;
 }
@@ -38,8 +38,8 @@ const BindingOrder* latest_of(std::span<const BindingOrder> orders, OrderPlace p
   return out;
 }
 
-/// What held when the latest of a place was logged, as a chip would tell that took each in time;
-/// null where nothing did.
+/// The order that was in force when the latest one of this place was logged, for a chip that
+/// received each order in time. It is null if there was none.
 const BindingOrder* standing_beside(std::span<const BindingOrder> orders,
                                     const BindingOrder& latest) {
   const BindingOrder* waiting = nullptr;
@@ -52,7 +52,8 @@ const BindingOrder* standing_beside(std::span<const BindingOrder> orders,
   return out;
 }
 
-/// An appeal names a public suspension and a confirmation the appeal: both stand behind it.
+/// An appeal names a published suspension, and a confirmation names the appeal, so both come after
+/// the suspension in the log.
 void add_confirmations(std::span<const BindingOrder> orders, std::vector<BindingOrder>& out) {
   const BindingOrder* const latest = latest_of(orders, OrderPlace::confirmation);
   const BindingOrder* suspension = latest_of(orders, OrderPlace::fleet_suspension);
@@ -78,7 +79,7 @@ void add_counting(std::span<const BindingOrder> orders, std::vector<BindingOrder
                        [](const BindingOrder& order) { return !order.place; });
 }
 
-/// Whether an order issued at `issued` would come too late for its place, or be lifted as it comes.
+/// Whether an order issued at `issued` would already be superseded or lifted.
 bool overtakes(std::span<const BindingOrder> orders, OrderPlace place, UnixMillis issued) {
   const OrderPlace lifting =
       place == OrderPlace::fleet_suspension ? OrderPlace::fleet_resume : OrderPlace::chip_resume;

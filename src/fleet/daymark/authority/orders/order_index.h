@@ -1,4 +1,5 @@
-// The orders that restrict or free, in memory: which of them count for a chip (PROTOCOL §2.2).
+// Keeps in memory the orders that restrict GPUs or lift restrictions: an index of which ones count
+// for each chip (PROTOCOL §2.2), and their contents.
 #pragma once
 
 #include <map>
@@ -14,7 +15,7 @@
 
 namespace daymark::authority {
 
-/// What is kept of an order that binds somebody.
+/// What the index keeps of an order that takes effect on chips.
 struct BindingOrder {
   Digest hash{};
   order::OrderKind kind = order::OrderKind::suspend;
@@ -30,16 +31,16 @@ struct BindingOrder {
 /// other's restrictions share the key lineage_of. Not thread-safe.
 class OrderIndex {
  public:
-  /// Takes in a lawful order under `charter`; no chips: the fleet's. The same order again takes the
-  /// place of what was known of it.
+  /// Adds a valid order under `charter`. Without chips it is for the whole fleet. Adding the same
+  /// order again replaces its entry.
   void put(const Digest& charter, const BindingOrder& order, std::span<const ChipId> chips);
 
-  /// What a chip under this charter has to know whatever it took before, in the order of the log:
-  /// of each place the latest issued; the policy and the firmware that hold until the latest binds;
-  /// each confirmation since the last suspension; transfers and releases that name the chip.
+  /// The orders that a chip under this charter needs, in the order of the log: the latest one of
+  /// each place; the policy and the firmware that apply until the latest takes effect; each
+  /// confirmation since the last suspension; and transfers and releases that name the chip.
   [[nodiscard]] std::vector<BindingOrder> counting(const Digest& charter, const ChipId& chip) const;
 
-  /// The same for the fleet alone, or for one chip apart.
+  /// The same for only the fleet's orders, or for only those that name one chip.
   [[nodiscard]] std::vector<BindingOrder> counting_apart(const Digest& charter,
                                                          const std::optional<ChipId>& chip) const;
 
@@ -57,8 +58,8 @@ class OrderIndex {
   /// The newest issue time of all orders under this charter; 0 where there is none.
   [[nodiscard]] UnixMillis latest_issued(const Digest& charter) const;
 
-  /// Whether an order would have no effect on the fleet, or on one of the chips that it names: one
-  /// of its place was issued no earlier, or a resume that lifts it was.
+  /// Whether an order would have no effect on the fleet or on one of its chips, because an order of
+  /// the same place, or a resume that lifts it, was issued at the same time or later.
   [[nodiscard]] bool is_overtaken(const order::Order& order, std::span<const ChipId> chips) const;
 
  private:
@@ -75,8 +76,6 @@ class OrderIndex {
 
   std::map<Digest, UnderCharter> charters_;
 };
-
-// The contents of the orders that GPUs can act on, in memory.
 
 /// Every replica keeps this current, so a request that needs the fleet's whole history does not
 /// read it from the database. It omits enrolments and licences, whose number grows with the fleet.

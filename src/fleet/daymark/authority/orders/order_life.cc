@@ -16,7 +16,7 @@ namespace daymark::authority {
 
 namespace {
 
-/// When the suspension ends: as stated, or with the term of an appeal that nobody confirmed.
+/// When the suspension ends: at its stated end, or at the deadline of an unconfirmed appeal.
 UnixMillis end_of(const LifeFacts& facts) {
   UnixMillis end = facts.order->until;
   if (!facts.confirmations.empty()) return end;
@@ -25,12 +25,12 @@ UnixMillis end_of(const LifeFacts& facts) {
   return end;
 }
 
-/// As all that is signed states its time.
+/// Signed formats store whole seconds.
 UnixMillis to_the_second(UnixMillis time) {
   return {time.value / 1000 * 1000};
 }
 
-/// Who of a policy's members cosigned, each with the time that it signed.
+/// Lists the members of a policy that cosigned, each with its time.
 std::string cosigners(const tlog::Checkpoint& checkpoint, std::string_view policy_text) {
   std::string out;
   const auto policy = tlog::Policy::parse(policy_text);
@@ -68,7 +68,7 @@ void add_publication(const LifeFacts& facts, std::vector<LifeEvent>& out) {
   out.push_back({"binding", publication->binds_at, {}});
 }
 
-/// Before the first later event; those without a time stay where they were put.
+/// Inserts before the first later event. Events without a time keep their position.
 void insert_by_time(LifeEvent event, std::vector<LifeEvent>& out) {
   const auto later = std::ranges::find_if(
       out, [&](const LifeEvent& other) { return other.at.value != 0 && other.at > event.at; });

@@ -1,5 +1,5 @@
-// The life of an order as a list of dated events: due process, visible to everybody whom it
-// concerns.
+// The history of an order as a list of dated events, so that everybody concerned can check the due
+// process.
 #pragma once
 
 #include <span>
@@ -34,8 +34,7 @@ struct SuspensionEnds {
   [[nodiscard]] std::size_t earlier_count() const;
 };
 
-/// What an order's life is told from. The charter names the witnesses and mirrors whose
-/// cosignatures are shown; those that it does not know are left out.
+/// The input of life_of. Only the cosignatures of the charter's witnesses and mirrors are shown.
 struct LifeFacts {
   const order::Order* order = nullptr;
   const order::Charter* charter = nullptr;

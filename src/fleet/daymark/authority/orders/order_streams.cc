@@ -14,7 +14,7 @@ StatedPlace place_of(const order::Target& target) {
   return {{target.chip, target.seq}, target.prev};
 }
 
-/// The order that has a place; zeros where it is free.
+/// The hash of the order at a position, or zeros if the position is free.
 Outcome<Digest> holder_of(Records& records, const StreamPlace& place) {
   DAYMARK_TRY(const auto holder, records.order_at(place));
   return holder ? holder->hash : Digest{};

@@ -1,5 +1,5 @@
-// Positions of orders, which chips with a first-edition image go by: they take an order only where
-// it follows the last one. They gate nothing else and are a record to everybody.
+// The positions of orders in their streams. A chip with a first-edition image accepts an order only
+// if it follows the previous one. For all others, positions are only a record.
 #pragma once
 
 #include <vector>
@@ -9,7 +9,7 @@
 
 namespace daymark::authority {
 
-/// Where an order says that it stands in one stream, and behind which order.
+/// The position that an order states in one stream, and the order that it says precedes it.
 struct StatedPlace {
   StreamPlace at;
   Digest prev{};
@@ -23,8 +23,9 @@ struct StatedPlace {
 /// The chips among them.
 [[nodiscard]] std::vector<ChipId> named_chips(std::span<const StatedPlace> places);
 
-/// Whether a chip with a first-edition image takes a lawful order that was logged then. It looks at
-/// the expiry of reliefs, and counts a suspension from the notice after the log alone.
+/// Whether a chip with a first-edition image accepts a valid order that was logged at that time.
+/// Such a chip also applies the expiry to orders that lift restrictions, and starts a suspension's
+/// notice period only from the logged time.
 [[nodiscard]] bool fits_first_image(const order::Order& order, const order::Bounds& bounds,
                                     UnixMillis logged_at);
 
@@ -32,8 +33,8 @@ struct StatedPlace {
 [[nodiscard]] Outcome<void> enter_streams(Records& records, const Digest& order,
                                           std::span<const StatedPlace> places);
 
-/// Takes an order out of the streams, with what followed it there: what is drafted next follows the
-/// one before it. Errors: errc::store_*.
+/// Removes an order and all its successors from the streams, so that the next draft follows its
+/// predecessor. Errors: errc::store_*.
 [[nodiscard]] Outcome<void> leave_streams(Records& records, const Digest& order,
                                           std::span<const StatedPlace> places);
 

@@ -1,5 +1,5 @@
-// Which policies, suspensions and denials are announced or in force (PROTOCOL §14.4, §14.5). These
-// are pure functions of what the log contains.
+// Which policies, suspensions and denials are announced or in force (PROTOCOL §14.4, §14.5). All of
+// this follows from the log. Under the third edition, each logged finding is a denial.
 #pragma once
 
 #include <map>
@@ -32,8 +32,6 @@ struct LoggedRestriction {
 
 /// The issue time of the latest restoration among the orders, or 0.
 [[nodiscard]] UnixMillis latest_restoration(std::span<const BindingOrder> orders);
-
-// The denials that follow from the logged findings under the third edition (PROTOCOL §14.5).
 
 /// Denials by the chip that they name. No chip means the whole fleet.
 using LoggedDenials = std::map<std::optional<ChipId>, std::vector<LoggedRestriction>>;

@@ -11,14 +11,14 @@ namespace daymark::authority::postgres {
 
 namespace {
 
-/// A leader that has stopped holds up a request no longer than a failover may take; drafting a
-/// million leaves takes its time.
+/// A leader that has stopped must not delay a request for longer than a failover takes. Drafting a
+/// million leaves needs more time.
 net::HttpLimits limits_for(const net::HttpRequest& request) {
   const Millis patience = request.path == "/batches" ? minutes(10) : seconds(15);
   return {.connect_timeout = seconds(1), .answer_timeout = patience};
 }
 
-/// The door has seen that the scheme is "Bearer".
+/// Authentication has already checked that the scheme is "Bearer".
 std::string credential_in(const net::HttpRequest& request) {
   const std::string_view header = net::header_of(request.headers, "Authorization");
   return std::string(header.substr(header.find(' ') + 1));

@@ -18,15 +18,16 @@ namespace daymark::authority::postgres {
 inline constexpr Millis lease_time = seconds(5);
 inline constexpr Millis beat_period = seconds(1);
 
-/// Notices that the way to the database has become slow: a leader pays it twenty times an order,
-/// and would still keep its lease. Not thread-safe.
+/// Detects that the connection to the database has become slow. A leader needs twenty round trips
+/// for each order, but would still keep its lease. Not thread-safe.
 class SlowdownWatch {
  public:
   static constexpr Millis excess = Millis{50};
   static constexpr Millis lasting = seconds(2);
 
-  /// Notes a round trip. True where all of the last `lasting` took `excess` more than the usual
-  /// one; from then on they are usual, so that replicas which are all far away don't keep changing.
+  /// Records a round trip. Returns true if all of those during the last `lasting` took `excess`
+  /// longer than usual. That then becomes the usual time, so that the leader does not keep changing
+  /// if all replicas are far away.
   [[nodiscard]] bool has_slowed(TickMillis begun, TickMillis ended);
 
  private:
@@ -44,7 +45,7 @@ struct ReplicaAddress {
 struct LeaseView {
   std::int64_t term = 0;
   std::optional<LeaseToken> token;  ///< where it is this replica's
-  bool is_alive = false;            ///< somebody holds it and has beaten within `lease_time`
+  bool is_alive = false;            ///< A replica has renewed it within `lease_time`.
   ReplicaAddress leader;
 };
 

@@ -18,8 +18,9 @@ namespace daymark::authority::postgres {
 
 namespace {
 
-// A batch's tree in two storeys: pages of 64 leaves, and a tree of the pages' hashes. Trees split
-// at powers of two (RFC 9162 §2.1.1), so a leaf's path is that in its page, then that of its page.
+// A batch's tree has two levels: pages of 64 leaves, and a tree of the pages' hashes. Trees split
+// at powers of two (RFC 9162 §2.1.1), so a leaf's path is its path in the page, followed by the
+// page's.
 
 constexpr std::uint64_t leaves_a_page = 64;
 
@@ -109,7 +110,7 @@ class PageWriter final : public LeafWriter {
   Outcome<order::BatchContent> finish(std::uint64_t slots, UnixMillis until) override {
     if (!page_.empty()) end_page();
     const order::BatchContent out{pages_edge_.root(), leaves_};
-    // The same leaves again: what is there is as good.
+    // A batch with this root has the same leaves, so the stored one is kept.
     work_.add(
         "UPDATE leaf_batches SET root = $2, leaves = $3, slots = $4, until = $5 "
         "WHERE id = $1 AND NOT EXISTS (SELECT FROM leaf_batches WHERE root = $2)",

@@ -13,6 +13,11 @@ namespace daymark::authority::postgres {
 
 namespace {
 
+// Each checkpoint of a log has its own partial tiles, and each of these begins with the previous
+// one. Storing them all would cost the database and its standbys 100 kB for each order. So one
+// file, named like their directory, grows to the widest of them, and the narrower ones are cut
+// from it.
+
 std::optional<tlog::TileId> partial_tile(const std::string& name) {
   const Result<tlog::TileId> tile = tlog::parse_tile_path(name);
   return tile && tile->width < tlog::tile_width ? std::optional(*tile) : std::nullopt;
@@ -102,14 +107,14 @@ class GrowingTiles final : public tlog::LogDisk {
   std::map<std::string, std::vector<Byte>> stored_;  ///< of the files that grew since their opening
 };
 
-/// All else is passed on to `disk`, whose writes and appends must be whole or not at all. Every
-/// width up to the widest can be read, and none is listed. Reading is as safe from several threads
-/// as on `disk`; nobody else may write while this one does.
+/// Passes all other files on to `disk`, whose writes and appends must be atomic. A partial tile can
+/// be read at every width up to the widest, but is not listed. Reading is as thread-safe as on
+/// `disk`. There must be no other writer.
 std::unique_ptr<tlog::LogDisk> with_growing_tiles(std::unique_ptr<tlog::LogDisk> disk) {
   return std::make_unique<GrowingTiles>(std::move(disk));
 }
 
-/// A file is its parts, one for each append. In the collation "C", what lies in a folder stands
+/// A file consists of one row for each append. In the collation "C", the names in a directory sort
 /// between "folder/" and "folder0".
 class PostgresDisk final : public tlog::LogDisk {
  public:
@@ -136,7 +141,8 @@ class PostgresDisk final : public tlog::LogDisk {
     return {};
   }
 
-  /// No sooner: a commit that did not wait could go with a primary, unnoticed by the log.
+  /// This also waits for the standbys. Otherwise a failover could lose the commit without the log
+  /// noticing.
   Outcome<void> write_soon(const std::string& name, ByteView content) override {
     return write(name, content);
   }

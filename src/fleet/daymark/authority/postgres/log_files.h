@@ -8,8 +8,8 @@
 
 namespace daymark::authority::postgres {
 
-/// A journal in rows is folded early: that costs no sync of a disk, and a new leader verifies
-/// all its heads.
+/// The journal is folded into tiles early, because that needs no disk sync here, and a new leader
+/// must verify every head in the journal.
 inline constexpr std::uint64_t log_fold_bytes = 128UL << 10;
 
 /// Every replica may read; writes are the leader's, and each is durable when it returns. Reading is

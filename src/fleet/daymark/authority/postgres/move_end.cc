@@ -17,7 +17,7 @@ class PostgresEnd final : public MoveEnd {
 
   Outcome<StoreState> state() override { return postgres::state_of(session_->database()); }
 
-  /// Whoever led before has no say in what comes after.
+  /// It also ends the lease, so that an earlier leader can no longer write.
   Outcome<void> set_state(const StoreState& state) override {
     if (state.residence == Residence::home) {
       work_.add("SELECT setval('documents_number_seq', max(number)) FROM documents");

@@ -28,7 +28,7 @@ void copy_head(store::Pipeline& work, ByteView chip) {
       {chip});
 }
 
-/// Where another order has the place it stays as it is.
+/// If another order has this position, the row is left unchanged.
 void insert_place(store::Pipeline& work, const Digest& order, const StreamPlace& place) {
   work.add("INSERT INTO places(chip, seq, hash) VALUES($1, $2, $3) ON CONFLICT DO NOTHING",
            {chip_key(place.chip), place.seq, ByteView(order)});

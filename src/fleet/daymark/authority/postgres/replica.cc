@@ -33,8 +33,6 @@ namespace daymark::authority::postgres {
 
 namespace {
 
-// Opens the log when a replica gains the lease, and closes it when the replica loses it.
-
 /// All outlive the Leader.
 struct LeaderParts {
   Lease& lease;
@@ -44,7 +42,8 @@ struct LeaderParts {
   tlog::NoteSigner signer;
 };
 
-/// `step` is for one thread; all else is safe from several.
+/// Opens the log when the replica gains the lease, and closes it when the replica loses it. Only
+/// one thread may call `step`. The other functions are thread-safe.
 class Leader {
  public:
   explicit Leader(LeaderParts parts) : parts_(std::move(parts)) {}
@@ -149,7 +148,7 @@ std::optional<LeaseToken> Leader::opened() const {
 }
 
 constexpr Millis step_period{100};
-/// A request outlasts the change of a leader that was killed.
+/// A request waits long enough for a leader that was killed to be replaced.
 constexpr Millis leader_patience = lease_time + seconds(3);
 
 /// A replica's connections: none of these uses waits for another.
@@ -169,7 +168,7 @@ Outcome<Sessions> open_sessions(const store::PostgresUrl& url) {
   return out;
 }
 
-/// Told at the start, not when the replica comes to lead.
+/// A wrong key is reported at startup, and not only when the replica becomes the leader.
 Outcome<void> check_log_key(tlog::LogDisk& files, const tlog::NoteSigner& signer,
                             const std::string& store) {
   if (!files.exists("head.signed")) return {};
@@ -232,7 +231,8 @@ class Replica final : public Service, private Replication {
 
   GrantSource& grants() override { return *grants_; }
 
-  /// Whoever is first leads before it serves, and a log that does not open ends the start.
+  /// The first replica becomes the leader before it serves, and fails to start if the log does not
+  /// open.
   Outcome<void> begin(const std::string& url) override {
     url_ = options_.advertise.empty() ? url : options_.advertise;
     lease_trouble_.note(keep_lease());
@@ -314,7 +314,7 @@ class Replica final : public Service, private Replication {
     return content;
   }
 
-  /// Trouble of the database, which another leader would have as well.
+  /// Whether the failure is the database's, so that another leader would have it too.
   static bool is_passing(const Failure& failure) {
     const Errc code = failure.error.code;
     return code == errc::store_io || code == errc::store_not_opened ||
@@ -341,7 +341,7 @@ class Replica final : public Service, private Replication {
   }
 
   const ServerOptions& options_;
-  SystemClock ticks_;  ///< never a rehearsal's: its steps would end leases
+  SystemClock ticks_;  ///< A simulated clock's steps would end leases.
   Sessions sessions_;
   std::unique_ptr<Records> records_ = records_in(*sessions_.records);
   std::unique_ptr<LeafArchive> leaves_ = leaves_in(*sessions_.records);

@@ -111,8 +111,8 @@ LANGUAGE plpgsql AS $body$ BEGIN
 END $body$;
 )sql";
 
-// Which orders changed, so that a replica judges these anew and not all. The trigger notes the
-// writes of older replicas, too; the lock waits for those that have begun without it.
+// Records which orders changed, so that a replica verifies only those again. The trigger also
+// covers the writes of older replicas, and the lock waits for writes that began before it existed.
 constexpr std::string_view order_changes = R"sql(
 LOCK TABLE orders IN SHARE MODE;
 CREATE TABLE order_changes(change bigint PRIMARY KEY, hash bytea NOT NULL);

@@ -9,7 +9,7 @@ namespace daymark::authority::postgres {
 
 inline constexpr std::string_view schema_name = "daymark";
 
-/// A step that is additive lets replicas of the version before go on beside the new ones.
+/// After an additive step, replicas of the previous version can keep running beside the new ones.
 [[nodiscard]] std::span<const store::SchemaStep> schema_steps();
 
 }  // namespace daymark::authority::postgres

@@ -1,4 +1,4 @@
-// A connection to the authority's database, and the check that stands before each of its writes.
+// A connection to the authority's database, and the check that precedes each write.
 #pragma once
 
 #include <memory>
@@ -10,17 +10,17 @@
 
 namespace daymark::authority::postgres {
 
-/// Names one holding of the lease; drawn at random.
+/// Identifies one term of the lease. It is random.
 using LeaseToken = ByteArray<16>;
 
 /// Who may make a write.
 enum class Writer {
   anybody,  ///< every replica, unless the fleet is moving
-  leader    ///< the one whose token the lease bears when the transaction runs
+  leader    ///< only the holder of the lease when the transaction runs
 };
 
-/// The fence: the database itself refuses the write of a leader that was replaced, in the write's
-/// own transaction. Safe from several threads.
+/// Implements fencing: the database itself refuses a write by a leader that was replaced, within
+/// the write's own transaction. Thread-safe.
 class Session {
  public:
   /// Connects and brings the schema up to date. Errors: those of store::Postgres.

@@ -1,4 +1,4 @@
-// Whether the fleet is at home in a database.
+// Whether a database is the fleet's active store.
 #pragma once
 
 #include "daymark/authority/postgres/session.h"
@@ -9,8 +9,8 @@ namespace daymark::authority::postgres {
 /// Errors: those of store::Postgres.
 [[nodiscard]] Outcome<StoreState> state_of(store::Postgres& database);
 
-/// A session for who serves or grants; a vacant database becomes the home of a new fleet. Errors:
-/// those of Session::open and check_usable.
+/// Opens a session for serving or for granting credentials. An empty database becomes the store of
+/// a new fleet. Errors: those of Session::open and check_usable.
 [[nodiscard]] Outcome<std::unique_ptr<Session>> open_home(const store::PostgresUrl& url);
 
 }  // namespace daymark::authority::postgres

@@ -71,9 +71,9 @@ Result<Vouched> parse_voucher(ByteView message) {
 /// By the charter's maker, and for the chip, model and serial that people are shown.
 bool is_vouched(const Admission& admission, const order::Charter& charter) {
   const order::Party* const maker = order::maker_of(charter);
-  const Result<Vouched> said = parse_voucher(admission.voucher);
-  return maker != nullptr && said && said->chip == admission.chip &&
-         said->model == admission.model && said->serial == admission.serial &&
+  const Result<Vouched> vouched = parse_voucher(admission.voucher);
+  return maker != nullptr && vouched && vouched->chip == admission.chip &&
+         vouched->model == admission.model && vouched->serial == admission.serial &&
          cbor::open_sign1(admission.voucher, order::voucher_purpose, maker->key).has_value();
 }
 

@@ -27,7 +27,7 @@ inline constexpr std::size_t joining_max = 1024;
 inline constexpr std::size_t waiting_chips_max = 16'384;
 inline constexpr std::size_t admission_group_max = 256;
 
-/// Its three statements are as their makers signed them; nothing is proven by the form.
+/// The three statements are stored as they were signed. Parsing verifies none of them.
 struct Admission {
   crypto::PublicKey chip;
   std::string model;
@@ -56,8 +56,8 @@ struct IssueSpan {
 /// The maker vouches for the chip and for its owner. Errors: the signer's.
 [[nodiscard]] Outcome<void> vouch(Admission& admission, const crypto::PublicKey& owner,
                                   crypto::Signer& maker);
-/// The owner consents to the charter: the order is there then, without a signature. Errors: the
-/// signer's, those of draft_order, errc::cose_* where the chip's answer is none.
+/// Adds the owner's consent to the charter and drafts the enrolment, still unsigned. Errors: the
+/// signer's; those of draft_order; errc::cose_* if the chip's answer is invalid.
 [[nodiscard]] Outcome<void> consent(Admission& admission, const order::Charter& charter,
                                     crypto::Signer& owner, const IssueSpan& span, Random& random);
 
@@ -73,9 +73,9 @@ struct IssueSpan {
 [[nodiscard]] Outcome<void> check_admission(const Admission& admission,
                                             const order::Charter& charter, UnixMillis now);
 
-/// Adds what the party of this key can add at this point; false where that is nothing: the maker or
-/// the owner comes first, or it has signed already. An enrolment that expired begins anew. Errors:
-/// errc::order_signer_unknown where the charter knows no such key, those above.
+/// Adds the voucher, consent or signature that this key's party can add now. Returns false if it is
+/// another party's turn, or if it has signed already. An expired enrolment is drafted again.
+/// Errors: errc::order_signer_unknown if the charter does not name the key; those above.
 [[nodiscard]] Outcome<bool> add_say(Admission& admission, const order::Charter& charter,
                                     crypto::Signer& party, UnixMillis now, Random& random);
 

@@ -61,7 +61,7 @@ std::span<const StatusEntry> status_table() {
 unsigned status_of(Errc code) {
   const auto found = std::ranges::find(statuses, code, &StatusEntry::code);
   if (found != statuses.end()) return found->status;
-  // Form errors of base and cbor have the numbers below 400; all else is a rule that said no.
+  // The format errors of base and cbor have numbers below 400. All others are refusals by a rule.
   const auto number = static_cast<unsigned>(code);
   const auto stored = static_cast<unsigned>(errc::store_not_opened);
   if (number >= stored && number < stored + 100) return 503;
@@ -74,7 +74,7 @@ net::HttpResponse error_response(const Failure& failure) {
                                      {"name", entry.name},
                                      {"text", describe(failure)}};
   const nlohmann::ordered_json document{{"error", error}};
-  // The subject may be a path with bytes that are no UTF-8: shown as replaced.
+  // The subject may be a path that is not UTF-8. print_json replaces such bytes.
   const auto text = print_json(document);
   net::HttpResponse out = net::json_response(status_of(failure.error.code), text);
   // RFC 9110 §11.6.1: a 401 names the scheme that would be taken.

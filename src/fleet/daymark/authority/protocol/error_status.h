@@ -9,7 +9,7 @@
 
 namespace daymark::authority {
 
-/// An error whose status is not told by its number.
+/// An error whose status does not follow from its number.
 struct StatusEntry {
   Errc code;
   unsigned status;
@@ -17,8 +17,8 @@ struct StatusEntry {
 
 [[nodiscard]] std::span<const StatusEntry> status_table();
 
-/// 400 for malformed bytes, 403 for a rule that said no, 503 for a store that can't, and what the
-/// table says.
+/// Returns the status from the table, or else 400 for malformed input, 403 for a refusal by a rule,
+/// and 503 for a failure of the store.
 [[nodiscard]] unsigned status_of(Errc code);
 
 /// {"error":{"code","name","text"}} with the status that fits the error; a 401 names the scheme

@@ -139,8 +139,8 @@ bool lacks_key(const JsonNode& alternative) {
   return clauses && std::ranges::any_of(*clauses, [](const auto& one) { return !one.has("key"); });
 }
 
-/// How long after its last receipt a chip may still show that an alternative holds: what it may
-/// have moved since then is added to the round trip, 2.002 µs for each second.
+/// How long after its last receipt a chip can still prove an alternative. The distance that it may
+/// have moved since then adds 2.002 µs to the round trip for each second.
 Millis shown_for(const order::FenceAlternative& alternative) {
   // Such an alternative is rejected when its licence is encoded.
   if (alternative.needed == 0 || alternative.needed > alternative.clause_count) return {};

@@ -42,7 +42,7 @@ GrantJson json_of(const Grant& grant) {
   return out;
 }
 
-/// "any", an id, or null for who is no agent.
+/// Reads "any" or a chip ID for an agent, and null for other roles.
 Result<std::optional<ChipId>> chip_scope(Role role, const nlohmann::json& item) {
   DAYMARK_TRY(const nlohmann::json* const chip, required_field(item, "chip"));
   if (chip->is_null() != (role != Role::agent)) return fail(errc::authority_grants_malformed);
@@ -166,7 +166,7 @@ std::optional<Grant> Grants::of(std::string_view credential) const {
   if (!hash) return std::nullopt;
   const auto found = by_id_.find(id_of(*hash));
   if (found == by_id_.end()) return std::nullopt;
-  // The id is public; the rest of the hash is compared in one time for all.
+  // The ID is public. The rest of the hash is compared in constant time.
   if (!crypto::equal_secret(found->second.hash, *hash)) return std::nullopt;
   return found->second;
 }

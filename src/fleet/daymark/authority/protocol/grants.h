@@ -1,5 +1,5 @@
-// Credentials that were granted, each bound to a role. A credential is 32 random bytes; the
-// authority keeps its SHA-256 alone, so that its files and backups open no door.
+// The credentials that were granted, each with a role. A credential is 32 random bytes. The
+// authority stores only its SHA-256, so its files and backups give no access.
 #pragma once
 
 #include <map>
@@ -31,8 +31,8 @@ enum class Purpose : unsigned char { host, witness, beacon, mirror, services };
 struct GrantScope {
   Role role = Role::monitor;
   std::optional<ChipId> chip;  ///< an agent's chip; none: any chip
-  /// Of a token, and of the credential that it yields. That speaks for its host's chips only; its
-  /// `chip` is all zeros, so that an earlier release lets it speak for none.
+  /// Set for a join token, and for the credential that it yields. That credential covers only its
+  /// host's chips. Its `chip` is all zeros, so that an earlier release lets it act for no chip.
   std::optional<Purpose> purpose = {};  // NOLINT(readability-redundant-member-init)
 
   [[nodiscard]] static GrantScope of_host(Purpose purpose) {
@@ -54,7 +54,7 @@ struct Grant {
   std::string granted_by = {};  // NOLINT(readability-redundant-member-init)
   std::uint32_t uses = 1;       ///< How many more machines a join token admits.
 
-  /// The first 8 bytes of the hash: names the grant in lists, opens nothing.
+  /// The first 8 bytes of the hash. It names the grant in lists, and gives no access.
   [[nodiscard]] std::string id() const;
 };
 
@@ -110,7 +110,7 @@ class Grants {
   std::set<Digest> revoked_;
 };
 
-/// Where the door looks grants up: a folder, or a test's own.
+/// Where grants are looked up for authentication: a directory, PostgreSQL or a mock.
 class GrantSource {
  public:
   virtual ~GrantSource() = default;

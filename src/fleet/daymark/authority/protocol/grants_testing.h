@@ -1,4 +1,4 @@
-// Credentials for tests of whoever stands behind the door. Tests only.
+// Credentials for tests of routes that need authentication. For tests only.
 #pragma once
 
 #include <string>
@@ -12,7 +12,7 @@ class KeyRing final : public GrantSource {
  public:
   explicit KeyRing(Random& random) : random_(random) {}
 
-  /// A fresh credential; it opens from now on.
+  /// Returns a new credential, which is valid at once.
   std::string grant(Role role, std::optional<ChipId> chip = {}, UnixMillis granted = {}) {
     const std::string credential = make_credential(random_);
     (void)grants_.add({{role, chip}, credential_hash(credential).value(), granted});

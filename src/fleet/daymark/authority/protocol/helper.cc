@@ -42,7 +42,7 @@ Result<Helper> read_helper(ByteView payload) {
   return out;
 }
 
-/// It becomes a word of a policy.
+/// The address becomes one word of a witness policy, so it must have no spaces.
 bool is_word(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return c > ' ' && c < 0x7F; });
 }

@@ -20,7 +20,7 @@ struct Helper {
   crypto::PublicKey key;
   std::string address;   ///< URL of a witness or mirror, HOST:PORT of a beacon
   order::PlaceE7 place;  ///< of a beacon
-  UnixMillis said;       ///< the latest word of a key counts
+  UnixMillis said;       ///< The latest announcement of a key counts.
 
   friend bool operator==(const Helper&, const Helper&) = default;
 };

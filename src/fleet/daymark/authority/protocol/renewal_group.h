@@ -14,7 +14,7 @@ namespace daymark::authority {
 
 /// Most requests of one group.
 inline constexpr std::size_t renewal_group_max = 4096;
-/// Longest signed request: its payload, key id, signature and the heads around them.
+/// The longest signed request: its payload, key ID, signature and CBOR headers.
 inline constexpr std::size_t signed_request_max = order::request_size_max + 128;
 
 /// The hash of a request that is durable now, or why it was refused.
@@ -36,7 +36,7 @@ struct ParsedRenewal {
 inline constexpr std::size_t renewal_group_size_max =
     renewal_group_max * (signed_request_max + 3) + 3;
 
-/// Views the requests; what they say is not judged, nor their length. Errors: errc::cbor_*.
+/// The result views `body`. The requests' content and length are not checked. Errors: errc::cbor_*.
 [[nodiscard]] Result<std::vector<ByteView>> parse_renewal_group(ByteView body);
 [[nodiscard]] std::vector<Byte> print_renewal_group(std::span<const ByteView> requests);
 

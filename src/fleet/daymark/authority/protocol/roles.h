@@ -12,7 +12,7 @@ enum class Role : unsigned char {
   signer,          ///< a party of the charter: submits orders, reads what it is asked to sign
   agent,           ///< the host beside a chip: that chip's orders, leaf and statements
   auditor,         ///< reads everything, adds verdicts
-  monitor,         ///< figures and readiness of the service, nothing of the fleet
+  monitor,         ///< reads the metrics and readiness, but nothing about the fleet
   newcomer,        ///< a host with a token, which becomes an agent, once
   admin            ///< an operator who also grants and revokes credentials
 };

@@ -14,10 +14,9 @@
 
 namespace daymark::authority {
 
-// The places from which a lost part of the log can be fetched. Nothing that they return is trusted.
-
 using LogEntries = std::vector<std::vector<Byte>>;
 
+/// A place from which a lost part of the log can be fetched. Nothing that it returns is trusted.
 class LogSource {
  public:
   virtual ~LogSource() = default;

@@ -39,8 +39,6 @@ namespace daymark::authority {
 
 namespace {
 
-// Rebuilds the records of the orders, appeals and findings that are in the log but not in a backup.
-
 struct RecoveryParts {
   Records& records;
   OrderDesk& orders;  ///< Loaded from `records`.
@@ -50,7 +48,8 @@ struct RecoveryParts {
   TreeSize backed_up;  ///< The size of the newest cosigned head in `records`.
 };
 
-/// Not thread-safe. The parts must outlive it.
+/// Rebuilds the records of the orders, appeals and findings that are in the log but not in a
+/// backup. Not thread-safe. The parts must outlive it.
 class RecordRecovery {
  public:
   explicit RecordRecovery(const RecoveryParts& parts) : parts_(parts) {}

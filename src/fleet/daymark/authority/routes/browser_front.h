@@ -1,5 +1,5 @@
-// What browsers need before the authority's routes: the console's page, and leave for its saved
-// copy to call them (docs/guides/console.md).
+// Serves the console's page, and lets a saved copy of it call the authority's routes from another
+// origin (docs/guides/console.md).
 #pragma once
 
 #include <functional>

@@ -10,7 +10,7 @@ namespace daymark::authority::granting {
 
 namespace {
 
-Outcome<GrantScope> asked_scope(const nlohmann::json& body) {
+Outcome<GrantScope> requested_scope(const nlohmann::json& body) {
   DAYMARK_TRY(const std::string name, about(required_text_field(body, "role"), "role"));
   const std::optional<Role> role = role_named(name);
   if (!role) return refuse(errc::json_malformed, "role", "unknown");
@@ -38,17 +38,17 @@ Outcome<net::HttpResponse> get_grants(Authority& authority, const RouteCall& /*c
 Outcome<net::HttpResponse> post_grant(Authority& authority, const RouteCall& call) {
   DAYMARK_TRY(const auto body, about(parse_json(call.request->body), "body"));
   DAYMARK_TRY(const std::string hash, about(required_text_field(body, "sha256"), "sha256"));
-  Grant asked{{}, {}, authority.clock().now(), call.caller.grant};
-  DAYMARK_TRY(asked.scope, asked_scope(body));
-  DAYMARK_TRY(asked.hash, about(from_hex_fixed<32>(hash), "sha256"));
+  Grant requested{{}, {}, authority.clock().now(), call.caller.grant};
+  DAYMARK_TRY(requested.scope, requested_scope(body));
+  DAYMARK_TRY(requested.hash, about(from_hex_fixed<32>(hash), "sha256"));
   DAYMARK_TRY(const auto grants, authority.grants().current());
-  const std::optional<Grant> known = grants->find(asked.id());
-  if (known && (known->hash != asked.hash || known->scope != asked.scope)) {
+  const std::optional<Grant> known = grants->find(requested.id());
+  if (known && (known->hash != requested.hash || known->scope != requested.scope)) {
     return refuse(errc::json_malformed, "sha256",
                   "this credential is already granted with different rights; create a new one");
   }
-  if (!known) DAYMARK_CHECK(authority.grants().add(asked));
-  return json_response(listed_grant(known.value_or(asked)));
+  if (!known) DAYMARK_CHECK(authority.grants().add(requested));
+  return json_response(listed_grant(known.value_or(requested)));
 }
 
 Outcome<net::HttpResponse> post_revocation(Authority& authority, const RouteCall& call) {

@@ -1,4 +1,4 @@
-// The routes that have sources of their own, for the table in routes.cc.
+// The handlers for the table in routes.cc that are defined in other files, and what they share.
 #pragma once
 
 #include <type_traits>
@@ -10,19 +10,20 @@
 
 namespace daymark::authority {
 
-// Numbers in a request's query, and lists in pages. Errors of all readers: errc::number_malformed.
+// These read numbers in a request's query, and page through lists. Errors: errc::number_malformed.
 
 [[nodiscard]] Outcome<std::uint64_t> number_in(std::string_view text, std::string_view name);
 [[nodiscard]] Outcome<std::uint64_t> number_in(const RouteCall& call, std::string_view name,
                                                std::string_view otherwise = "0");
 
-/// `limit` of the query, no more than `most`, which is also what holds where nobody asks.
+/// The query's `limit`, capped at `most`, which is also the default.
 [[nodiscard]] Outcome<std::uint64_t> limit_of(const RouteCall& call, std::uint64_t most);
 
-/// The page that is asked for, longer by the one item that tells whether another page follows.
+/// The requested page, with one extra item that shows whether another page follows.
 [[nodiscard]] Outcome<Page> page_of(const RouteCall& call);
 
-/// Takes the item too many off the page; the cursor of the next page, if there is one.
+/// Removes that extra item. Returns the cursor of the next page, or an empty string if there is
+/// none.
 template <class T>
 std::string cut_page(const Page& page, std::vector<T>& items) {
   if (items.size() < page.limit) return {};
@@ -48,7 +49,7 @@ namespace daymark::authority::joining {
 /// The logged amendment of the charter whose hash is in the path.
 Handler get_amendment;
 
-/// A token's one use: its credential gives way to an agent's, whose hash the caller brings.
+/// Spends a join token, and grants an agent's credential whose hash the caller sends.
 Handler post_join;
 Handler get_admissions;
 Handler post_admission;
@@ -96,7 +97,7 @@ Handler get_zones;
 
 }  // namespace daymark::authority::geofencing
 
-/// All chips by slot, for who checks a whole fleet.
+/// Lists of all chips by slot, for clients that check a whole fleet.
 namespace daymark::authority::survey {
 
 Handler get_slots;
@@ -115,7 +116,7 @@ Handler post_revocation;
 
 }  // namespace daymark::authority::granting
 
-/// How the service is: for balancers and monitors.
+/// The state of the service, for load balancers and monitoring.
 namespace daymark::authority::status {
 
 Handler get_health;
@@ -127,9 +128,8 @@ Handler post_refusal;
 
 }  // namespace daymark::authority::status
 
+/// GPU names, denials and retired hosts.
 namespace daymark::authority::chips {
-
-// The routes for GPU names, denials and retired hosts, for the table in routes.cc.
 
 Handler get_names;
 Handler post_names;
@@ -141,9 +141,8 @@ Handler post_retirement;
 
 }  // namespace daymark::authority::chips
 
+/// Collected usage and its statements (docs/spec/statements.md).
 namespace daymark::authority::metering {
-
-// The routes for collected usage and its statements (docs/spec/statements.md).
 
 Handler get_memberships;
 Handler get_collection;

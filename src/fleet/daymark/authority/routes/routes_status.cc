@@ -44,8 +44,8 @@ Outcome<net::HttpResponse> get_health(Authority& authority, const RouteCall& /*c
   return json_response(out);
 }
 
-/// Ready is who can take the next order: the log opens and the store writes. Witnesses that are
-/// down delay its publication; how many answer is shown and left to the reader.
+/// The authority is ready if it can accept an order: the log is open and the store is writable.
+/// Unreachable witnesses only delay publication, so they are counted but do not change the status.
 Outcome<net::HttpResponse> get_ready(Authority& authority, const RouteCall& /*call*/) {
   DAYMARK_TRY(const order::Charter charter, about(authority.orders().charter(), "charter"));
   const Outcome<void> log = authority.problem_notes().log;

@@ -1,4 +1,4 @@
-// A copy of an authority's folder while it runs, and whether such a copy is whole.
+// Backs up an authority's directory while it runs, and checks that a backup is complete.
 #pragma once
 
 #include <cstdint>
@@ -11,7 +11,7 @@
 
 namespace daymark::authority {
 
-/// What a whole folder holds.
+/// What a valid directory contains.
 struct FolderFacts {
   std::uint64_t orders = 0;
   std::uint64_t log_entries = 0;

@@ -199,7 +199,7 @@ Outcome<void> StoreCopy::copy_full_tiles() {
   return {};
 }
 
-/// Readers of earlier heads are owed the narrower ones, too (C2SP tlog-tiles, Partial Tiles).
+/// Readers of earlier checkpoints need the narrower tiles too (C2SP tlog-tiles, Partial Tiles).
 Outcome<void> StoreCopy::copy_partial_tiles() {
   for (tlog::TileId tile : tlog::new_tiles({0}, tiles_copied_)) {
     for (; tile.width % tlog::tile_width != 0; --tile.width) {
@@ -230,7 +230,7 @@ Outcome<void> StoreCopy::copy_log_file(const std::string& name) {
 namespace {
 
 Outcome<std::unique_ptr<MoveEnd>> end_at(const std::string& place) {
-  // A mistyped URL is no name for a folder, and may hold a password.
+  // A mistyped URL must not be taken for a directory, because it may contain a password.
   if (!place.empty() && !place.contains("://")) return folder_end(place);
   DAYMARK_TRY(const store::PostgresUrl url, store::PostgresUrl::parse(place));
   return postgres_end(url);
@@ -248,7 +248,7 @@ Outcome<void> check_free(MoveEnd& end) {
   return {};
 }
 
-/// Looks before it locks: the lock would hold up a fleet that lives there.
+/// The state is checked before locking, because the lock would block a fleet in that store.
 Outcome<void> claim(MoveEnd& to, const std::string& move) {
   DAYMARK_CHECK(check_free(to));
   DAYMARK_CHECK(to.exclude_writers());
@@ -258,7 +258,7 @@ Outcome<void> claim(MoveEnd& to, const std::string& move) {
   return to.open();
 }
 
-/// The source first: in between the fleet is nowhere, and never in both.
+/// The source changes first, so the fleet is briefly in neither store, but never in both.
 Outcome<void> hand_over(MoveEnd& from, MoveEnd& to, const std::string& move) {
   DAYMARK_CHECK(from.set_state({Residence::left, move, to.name()}));
   return to.set_state({Residence::home, move});
@@ -280,7 +280,7 @@ Outcome<Millis> copy_and_hand_over(MoveEnd& from, MoveEnd& to, Clock& clock,
   return clock.tick() - paused;
 }
 
-/// Whether the source has left for this very destination; then the last step is made, if it is due.
+/// Returns whether the fleet has already left for this destination, and if so completes that move.
 Outcome<bool> finish_earlier_move(MoveEnd& from, MoveEnd& to) {
   DAYMARK_TRY(const StoreState source, from.state());
   DAYMARK_TRY(const StoreState destination, to.state());

@@ -19,13 +19,13 @@ struct MoveReport {
   Millis paused;  ///< how long nothing could be written
 };
 
-/// `from` and `to` are each a folder or a URL of PostgreSQL. What never changes is copied first;
-/// then the source takes no writes until the rest is copied. The source keeps what it held, and
-/// nobody serves from it again. Interrupted, it leaves the fleet in the source or, in its last
-/// moment, in neither: the same call goes on. After a whole move it changes nothing.
+/// `from` and `to` are each a directory or a PostgreSQL URL. Immutable data is copied first, and
+/// then the source refuses writes until the rest is copied. The source keeps its data, but can no
+/// longer be served. An interrupted move leaves the fleet in the source or, during the last step,
+/// in neither store. Repeating the call continues it, and changes nothing after a completed move.
 /// Errors: errc::authority_store_vacant, errc::authority_moved and errc::authority_moving for the
-/// source, errc::authority_store_taken for the destination, errc::folder_locked where the authority
-/// of a folder is too old to let go of it, errc::store_*, errc::file_*.
+/// source; errc::authority_store_taken for the destination; errc::folder_locked if the directory's
+/// authority is of a release that does not unlock it; errc::store_*, errc::file_*.
 [[nodiscard]] Outcome<MoveReport> move_fleet(const std::string& from, const std::string& to,
                                              Clock& clock, Random& random);
 

@@ -17,11 +17,11 @@ namespace daymark::authority {
 
 namespace {
 
-/// Where the log lies while the fleet is not at home: then releases that know nothing of moves
-/// refuse the folder, too (errc::log_missing).
+/// The log is renamed to this while the directory is not the active store, so that releases that
+/// know nothing of moves refuse the directory too (errc::log_missing).
 constexpr const char* log_away = "log.away";
 
-/// An authority lets go once its requests have ended, which may wait for witnesses.
+/// An authority unlocks once its requests have ended, and these may be waiting for witnesses.
 Outcome<tlog::FolderLock> wait_for_lock(const std::string& folder) {
   constexpr int attempts = 1000;
   for (int i = 1;; ++i) {
@@ -159,7 +159,7 @@ class FolderEnd final : public MoveEnd {
  private:
   [[nodiscard]] std::string path(const std::string& name) const { return folder_ + "/" + name; }
 
-  /// Nothing is to be done where it was done before.
+  /// Does nothing if the rename was already done.
   Outcome<void> rename(const std::string& from, const std::string& to) {
     FileKind kind{};
     if (calls_.kind_of(path(from), kind) != 0) return {};

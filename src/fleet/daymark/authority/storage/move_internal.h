@@ -1,4 +1,4 @@
-// A store as a move sees it: its source or its destination.
+// The source and the destination of a move, and the copy between them.
 #pragma once
 
 #include <cstdint>
@@ -28,13 +28,13 @@ class MoveEnd {
 
   [[nodiscard]] virtual std::string name() const = 0;
   [[nodiscard]] virtual Outcome<StoreState> state() = 0;
-  /// Durable when it returns, and all that was written before.
+  /// When it returns, the state and all earlier writes are durable.
   [[nodiscard]] virtual Outcome<void> set_state(const StoreState& state) = 0;
   /// From its return until the end of this object nobody else writes.
   [[nodiscard]] virtual Outcome<void> exclude_writers() = 0;
   /// Removes what an earlier fleet or move left.
   [[nodiscard]] virtual Outcome<void> clear() = 0;
-  /// Before all that follows; after `clear` in a destination.
+  /// Call this before the functions below, and in a destination after `clear`.
   [[nodiscard]] virtual Outcome<void> open() = 0;
 
   /// A query of the records, of any length.
@@ -60,9 +60,8 @@ class MoveEnd {
 [[nodiscard]] std::unique_ptr<MoveEnd> folder_end(std::string folder);
 [[nodiscard]] Outcome<std::unique_ptr<MoveEnd>> postgres_end(const store::PostgresUrl& url);
 
-// Copies all that a store holds, in two passes.
-
-/// Both ends are open, and outlive the copy. Errors: theirs.
+/// Copies all that a store contains, in two passes. Both ends must be open, and outlive the copy.
+/// Errors: theirs.
 class StoreCopy {
  public:
   StoreCopy(MoveEnd& from, MoveEnd& to) : from_(from), to_(to) {}

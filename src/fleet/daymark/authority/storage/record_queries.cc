@@ -133,7 +133,7 @@ Result<order::StreamHead> read_head(const Columns& row) {
   return out;
 }
 
-/// Within the databases' integers; no list is longer.
+/// Caps a count to the databases' integer range. No list is longer than that.
 std::int64_t bounded(std::uint64_t count) {
   return static_cast<std::int64_t>(std::min<std::uint64_t>(count, INT64_MAX));
 }

@@ -1,4 +1,4 @@
-// Whether a fleet is at home in a store. It is in one store at most, whatever happens to a move.
+// Whether a store is the fleet's active one ("home"). At most one store is, even if a move fails.
 #pragma once
 
 #include <string>
@@ -11,7 +11,7 @@ enum class Residence {
   vacant,    ///< no authority has served from it
   arriving,  ///< a move fills it
   home,
-  left  ///< it keeps what it held, and nobody serves from it
+  left  ///< The fleet has moved away. The data remains, but is not served.
 };
 
 [[nodiscard]] std::string_view name_of(Residence residence);
@@ -39,8 +39,8 @@ struct StoreState {
 /// Errors: errc::file_not_written.
 [[nodiscard]] Outcome<void> write_folder_state(const std::string& folder, const StoreState& state);
 
-/// The folder whose tlog::FolderLock a move holds while it wants the authority's folder for itself.
-/// The system frees it when the move ends, however it ends.
+/// The directory whose tlog::FolderLock a move holds while it needs the authority's directory for
+/// itself. The operating system releases the lock when the move's process ends.
 [[nodiscard]] std::string moving_lock_folder(const std::string& folder);
 
 /// Whether somebody holds that lock.

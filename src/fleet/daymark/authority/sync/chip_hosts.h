@@ -1,4 +1,4 @@
-// Which credential speaks for which GPU (PROTOCOL §12.7), for many GPUs at once.
+// Looks up the host credentials of many GPUs at once (PROTOCOL §12.7).
 #pragma once
 
 #include <map>
