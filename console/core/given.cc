@@ -2,11 +2,12 @@
 
 #include <ranges>
 
+#include "audit/phrases.h"
 #include "port/files.h"
-#include "stocktake/phrases.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/catalog/phrasebook.h"
 #include "daymark/inventory/list/list_input.h"
 #include "daymark/inventory/list/phrases_internal.h"
@@ -107,9 +108,7 @@ Outcome<geo::PlaceNames> shipped_place_names() {
 std::string translated_detail(std::string_view detail, Language language) {
   static constexpr auto details = std::to_array<Phrase>({
 #define DAYMARK_PHRASE(name, english, simplified, traditional) cli::stocktake_phrase::name,
-#include "stocktake/phrases.def"
-
-#include "daymark/base/json.h"
+#include "audit/phrases.def"
 #undef DAYMARK_PHRASE
       census::list_phrase::input_only_machines,
       census::list_phrase::input_no_rows,

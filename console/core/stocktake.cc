@@ -4,11 +4,11 @@
 #include <ranges>
 #include <set>
 
+#include "audit/phrases.h"
 #include "given.h"
 #include "platform.h"
 #include "port/algorithms.h"
 #include "port/files.h"
-#include "stocktake/phrases.h"
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"

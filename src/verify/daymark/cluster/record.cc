@@ -108,13 +108,4 @@ bool is_record_file(ByteView file) {
   return in.enter_array_of(5) && in.read_text(record_magic.size()) == record_magic;
 }
 
-Result<governor::Permit> check_signature(const ChipSignature& signature, const JobId& job,
-                                         std::uint32_t sum) {
-  governor::DocumentScratch scratch;
-  DAYMARK_TRY(const governor::Permit out,
-              governor::verify_permit(signature.permit, signature.chip, scratch));
-  const bool meant = out.job == job && out.world_size >= sum;
-  return meant ? Result<governor::Permit>(out) : fail(errc::pod_permit, field::pod_signature);
-}
-
 }  // namespace daymark::cluster

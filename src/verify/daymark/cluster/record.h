@@ -11,21 +11,9 @@
 
 #include "daymark/cbor/reader.h"
 #include "daymark/cbor/writer.h"
-#include "daymark/governor/documents.h"
+#include "daymark/cluster/signature.h"
 
 namespace daymark::cluster {
-
-/// When a job's allocation opens, each of its GPUs signs a permit whose world size is the total of
-/// all jobs. A GPU refuses to sign if its licence allows fewer.
-struct ChipSignature {
-  crypto::PublicKey chip;
-  std::vector<Byte> permit;  ///< governor/documents.h
-};
-
-/// Returns the permit if it is for this job and for at least `sum` GPUs. Errors: errc::pod_permit,
-/// those of governor::verify_permit.
-[[nodiscard]] Result<governor::Permit> check_signature(const ChipSignature& signature,
-                                                       const JobId& job, std::uint32_t sum);
 
 inline constexpr std::size_t record_size_max = 1UL << 30;
 
