@@ -2,9 +2,9 @@
 # use are left out, and omitted_commands.cc takes their place. That saves a third of the compile time. The option changes only what is
 # linked, so nothing is compiled twice.
 set(optional_names allocation/ audit/ common/answer_printer common/inventory_input evidence/fetch fleet/watch
-  gate/ask gate/container gate/enforce gate/holders gate/job gate/seal/ gate/unseal/ gate/webhook gpu/catalog/ gpu/return
+  gate/admin gate/ask gate/container gate/enforce gate/holders gate/job gate/open gate/seal/ gate/unseal gate/webhook gpu/catalog/ gpu/return
   locate/probe locate/records locate/respond service/host_stocktake service/key_release service/monitor service/quota
-  usage/classify verify/documents verify/file_kind_optional)
+  usage/classify verify/documents verify/file_kind_optional verify/supernode)
 # The demo runs only these simulations.
 set(core_simulations clock distance log_load report)
 list(JOIN core_simulations "|" core_pattern)

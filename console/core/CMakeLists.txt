@@ -53,7 +53,7 @@ sources(src/host/daymark/base input/cell_number input/cell_time input/cell_words
 sources(src/host/daymark/crypto hash_host host seal)
 sources(src/host/daymark/cbor encode show)
 sources(src/host/daymark/tlog note_writer tiles tree)
-sources(src/host/daymark/order charter/charter_print charter/check charter/check_log check_order charter/check_second describe describe_json draft finding
+sources(src/host/daymark/order charter/charter_print charter/check check_order describe describe_json draft finding
   finding_file lapse leaf_file named order_file charter/outside_control phrases charter/powers reviewed_signing signed_file charter/signer_sets voucher)
 sources(src/host/daymark/ranging receipt_verifier)
 sources(src/verify/daymark/evidence * governor/* nvidia/* pki/* tokens/*)

@@ -3,7 +3,7 @@ set(need_services metering-fleet postgresql slurm containers kubernetes deploy-o
   console-dossier)
 execute_process(COMMAND unshare --net true RESULT_VARIABLE shared_network ERROR_QUIET)
 file(GLOB pages CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/docs/guides/*.md ${PROJECT_SOURCE_DIR}/docs/start/quickstart*.md
-  ${PROJECT_SOURCE_DIR}/docs/start/install.md)
+  ${PROJECT_SOURCE_DIR}/docs/start/install*.md ${PROJECT_SOURCE_DIR}/README*.md)
 list(FILTER pages EXCLUDE REGEX "/audit-image\\.md$") # tests/audit_image/audit_image.sh runs it.
 foreach(page IN LISTS pages)
   cmake_path(GET page STEM LAST_ONLY name)

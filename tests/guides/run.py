@@ -3,7 +3,7 @@
 All blocks run in one shell, in an empty home directory. If the page has a table of machines, each machine has such a shell, and
 the pages that the page lists as operations run afterwards on the same machines.
 
-If setup/NAME.sh exists for the page NAME.md, each shell reads it first. It provides what the page lists as requirements, such as a
+If setup/NAME.sh exists for the page NAME.md or its translation NAME.zh.md, each shell reads it first. It provides what the page lists as requirements, such as a
 database server or a mock GPU driver, or calls `skip_guide REASON`.
 """
 import argparse
@@ -41,7 +41,7 @@ def run_step(step: Step, shell: Shell, may_fail: bool) -> tuple[bool, str]:
 
 
 def set_up(page: pathlib.Path, shell: Shell) -> None:
-    setup = ROOT / "tests/guides/setup" / f"{page.stem}.sh"
+    setup = ROOT / "tests/guides/setup" / f"{page.stem.removesuffix('.zh')}.sh"
     if not setup.exists():
         return
     output = shell.run(f"skip_guide() {{ echo \"$1\" >\"$GUIDE_SCRATCH/skipped\"; exit; }}\n. '{setup}'", stop_at_error=True)

@@ -65,7 +65,7 @@ def check_webhook(webhook, objects, namespace, comment):
     expect(asked >= {"pods", "deployments", "statefulsets", "replicasets", "daemonsets", "jobs", "cronjobs"}, "kinds")
     probes = [container[probe]["httpGet"]["path"] for probe in ("readinessProbe", "livenessProbe")]
     expect(probes == ["/readyz", "/healthz"], "an outage of another service must not restart the webhook")
-    source = (folder.parents[1] / "src/site/daymark/gate/kubernetes/gang_owner.cc").read_text()
+    source = (folder.parents[1] / "src/site/daymark/gate/kubernetes/gpu_demand.cc").read_text()
     gangs = set(re.findall(r'\{"([a-z.-]+)", "[A-Z]\w+", "(\w+)"', source))
     for what, rules in ("rule", webhook["rules"]), ("right", of(objects, "ClusterRole")[service["name"]]["rules"]):
         listed = {(group, resource) for rule in rules for group in rule["apiGroups"] for resource in rule["resources"]}

@@ -161,12 +161,14 @@ def check_order(name, text):
     if not parts or name.startswith("src/released/"):
         return
     own = library_of(parts)
+    # The client's tests that need a running server are linked with the server's tests.
+    test_libraries = ("conformance", "authority") if own == "authority/client" else ("conformance",)
     for match in INCLUDE.finditer(text):
         used = library_of(match.group(1).split("/")[1:])
         line = text.count("\n", 0, match.start()) + 1
         if used not in LIBRARIES:
             yield line, f"{match.group(1)} belongs to no library; see cmake/moves.txt for its present path"
-        elif LIBRARIES.index(used) > LIBRARIES.index(own) and not (used == "conformance" and name.endswith("_test.cc")):
+        elif LIBRARIES.index(used) > LIBRARIES.index(own) and not (re.search(r"_test(ing)?\.", name) and used in test_libraries):
             yield line, f"{own} includes {match.group(1)}, which comes later in src/CMakeLists.txt"
 
 

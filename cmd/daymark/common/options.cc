@@ -12,7 +12,8 @@ CLI::Option* add_catalog_option(CLI::App& command, std::string& directory) {
 }
 
 CLI::Option* add_svg_option(CLI::App& command, std::string& file, const std::string& picture) {
-  return command.add_option("--svg", file, "Also write " + picture + " to this SVG file");
+  return command.add_option("--svg", file, "Also write " + picture + " to this SVG file")
+      ->type_name("FILE");
 }
 
 CLI::Option* add_seed_option(CLI::App& command, std::uint64_t& seed) {

@@ -32,8 +32,7 @@ Outcome<void> count_chips(FleetSize& fleet, const Session& session) {
 
 void note_fleet_file(const FleetSize& fleet, impact::Estimate& answer) {
   if (fleet.file.empty()) return;
-  // The JSON field is named after the option, so this uses the released name.
-  answer.given.push_back({"--fleet", fleet.file});
+  answer.given.push_back({"--inventory", fleet.file});
   answer.notes.push_back(fleet.file + ": " + fleet.words + ".");
 }
 

@@ -35,7 +35,7 @@ constexpr std::array threat_rows = {
            "concerns keys in an HSM, which simulated parties do not have", "token_test"},
     Threat{"denial-without-reason", "a licence denied without a reason", "", ""},
     Threat{"proposal-swapped", "a proposal swapped before it is signed",
-           "simulated parties do not use the inbox", "authority_client_test"},
+           "simulated parties do not use the inbox", "authority_test"},
     Threat{"quorum-coerced", "a coerced minority of a quorum", "", ""},
     Threat{"order-replayed", "a replayed order", "", ""},
     Threat{"order-in-the-way", "orders that block other orders", "", ""},
