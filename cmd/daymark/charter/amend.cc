@@ -9,7 +9,6 @@
 #include <fmt/format.h>
 
 #include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/charter/charter_file.h"

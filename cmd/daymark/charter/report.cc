@@ -1,7 +1,5 @@
 #include "charter/report.h"
 
-#include <filesystem>
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -13,9 +13,6 @@
 
 namespace daymark::cli {
 
-inline constexpr const char* home_help =
-    "Installation directory (default: $DAYMARK_HOME, or ~/.daymark)";
-
 /// Returns the absolute path of `given` or, if that is empty, of the default installation.
 [[nodiscard]] std::string home_folder(const std::string& given = {});
 

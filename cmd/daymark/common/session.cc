@@ -7,7 +7,6 @@
 #include "common/localised.h"
 #include "common/phrases.h"
 #include "verify/file_kind.h"
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include "daymark/base/clock_offset.h"

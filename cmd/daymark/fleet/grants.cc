@@ -9,7 +9,6 @@
 #include "daymark/authority/access/grant_store.h"
 #include "daymark/authority/protocol/grant_json_internal.h"
 #include "daymark/base/errors.h"
-#include "daymark/base/hex.h"
 #include "daymark/crypto/random.h"
 
 namespace daymark::cli {

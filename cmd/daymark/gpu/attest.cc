@@ -8,7 +8,6 @@
 
 #include "daymark/agent/attestation.h"
 #include "daymark/agent/transport.h"
-#include "daymark/base/encode.h"
 #include "daymark/base/file.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "common/localised.h"
 #include "status/text.h"
 
 #include "daymark/agent/words.h"

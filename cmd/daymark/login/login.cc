@@ -11,7 +11,6 @@
 #include "daymark/authority/client/disclosures.h"
 #include "daymark/authority/client/proposals.h"
 #include "daymark/authority/protocol/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/base/text.h"
 
 namespace daymark::cli {

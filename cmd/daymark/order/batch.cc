@@ -13,6 +13,7 @@
 #include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/order/batch_summary.h"
+#include "daymark/order/errors.h"
 #include "daymark/order/leaf.h"
 
 namespace daymark::cli {

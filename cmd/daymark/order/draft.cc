@@ -22,7 +22,7 @@
 #include "daymark/base/json.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/check_order.h"
-#include "daymark/order/content_writer.h"
+#include "daymark/order/errors.h"
 
 namespace daymark::cli {
 

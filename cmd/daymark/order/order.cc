@@ -14,7 +14,6 @@
 #include "order/order_files.h"
 #include <fmt/format.h>
 
-#include "daymark/authority/client/batch_review.h"
 #include "daymark/authority/client/order_lookup.h"
 #include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/protocol/errors.h"
@@ -25,6 +24,7 @@
 #include "daymark/order/appeal.h"
 #include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
+#include "daymark/order/content_writer.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/order_file.h"
 #include "daymark/order/reviewed_signing.h"

@@ -17,7 +17,6 @@
 
 #include "daymark/agent/beacon_mesh.h"
 #include "daymark/base/file.h"
-#include "daymark/base/random.h"
 #include "daymark/beacon/mesh_publisher.h"
 #include "daymark/beacon/server.h"
 #include "daymark/beacon/service.h"

@@ -8,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/gate/cluster/quota_server.h"
+#include "daymark/gate/cluster/quota_settings.h"
 
 namespace daymark::cli {
 

@@ -1,11 +1,11 @@
 // daymark service witness: cosigns a log if it only grows. As a mirror it also stores the entries.
-#include "common/arguments.h"
 #include "common/authority_access.h"
 #include "common/commands.h"
 #include "common/options.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/protocol/tls_key.h"
+#include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/log.h"
 #include "daymark/crypto/key_file.h"

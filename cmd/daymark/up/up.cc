@@ -7,7 +7,6 @@
 #include <thread>
 
 #include "allocation/watch.h"
-#include "common/arguments.h"
 #include "common/chip_peak.h"
 #include "common/commands.h"
 #include "common/home.h"
@@ -34,8 +33,6 @@
 #include "daymark/node/installation/enforcement.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/first_start.h"
-#include "daymark/node/installation/gpus/gpu_list.h"
-#include "daymark/node/installation/gpus/gpu_update.h"
 #include "daymark/node/installation/host_options.h"
 #include "daymark/node/installation/invitations.h"
 #include "daymark/node/installation/lifecycle.h"

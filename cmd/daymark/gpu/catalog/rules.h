@@ -1,9 +1,7 @@
 // What `daymark gpu catalog rules` shares with `daymark simulate licence`.
 #pragma once
 
-#include <optional>
 #include <string>
-#include <vector>
 
 #include "common/session.h"
 
