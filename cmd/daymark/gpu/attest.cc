@@ -1,4 +1,5 @@
-#include "gpu/attest.h"
+// daymark gpu attest and daymark verify tpm: requests and verifies attestations that are bound to a
+// TPM.
 
 #include "common/arguments.h"
 #include "common/commands.h"
@@ -80,6 +81,20 @@ Exit exit_of_verdict(evidence::Verdict verdict) {
   return Exit::negative;
 }
 
+Outcome<evidence::TpmJudgeOptions> tpm_judge_options(const TpmTrust& trust) {
+  evidence::TpmJudgeOptions out;
+  if (!trust.enrolment.empty()) {
+    DAYMARK_TRY(const crypto::PublicKeys maker, crypto::read_public_keys(trust.maker));
+    out.maker = maker.sign;
+    DAYMARK_TRY(out.enrolment, read_file(trust.enrolment, evidence::tpm_enrolment_max));
+  }
+  if (!trust.authorities.empty()) {
+    constexpr std::size_t authorities_max = 16384;
+    DAYMARK_TRY(out.authorities, read_text(trust.authorities, authorities_max));
+  }
+  return out;
+}
+
 Outcome<Exit> verify_tpm(const VerifyTpmOptions& options, const Session& session) {
   DAYMARK_TRY(evidence::TpmJudgeOptions how, tpm_judge_options(options.trust));
   how.as_of = session.clock()->now();
@@ -109,20 +124,6 @@ CLI::Option* add_tpm_trust(CLI::App& command, TpmTrust& trust) {
   command.add_option("--tpm-authorities", trust.authorities,
                      "CA certificates to trust for TPM endorsement certificates (PEM)");
   return enrolment;
-}
-
-Outcome<evidence::TpmJudgeOptions> tpm_judge_options(const TpmTrust& trust) {
-  evidence::TpmJudgeOptions out;
-  if (!trust.enrolment.empty()) {
-    DAYMARK_TRY(const crypto::PublicKeys maker, crypto::read_public_keys(trust.maker));
-    out.maker = maker.sign;
-    DAYMARK_TRY(out.enrolment, read_file(trust.enrolment, evidence::tpm_enrolment_max));
-  }
-  if (!trust.authorities.empty()) {
-    constexpr std::size_t authorities_max = 16384;
-    DAYMARK_TRY(out.authorities, read_text(trust.authorities, authorities_max));
-  }
-  return out;
 }
 
 Outcome<evidence::TpmVerdict> fetch_tpm_verdict(const std::string& socket, const TpmTrust& trust,

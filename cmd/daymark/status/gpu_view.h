@@ -3,8 +3,8 @@
 
 #include <string>
 
+#include "common/governor_access.h"
 #include "common/session.h"
-#include "gpu/attest.h"
 
 #include "daymark/node/health/facts.h"
 
