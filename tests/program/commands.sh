@@ -25,7 +25,7 @@ suggests "gpu" gpus
 suggests "gpu list" gpu lsit
 suggests "gpu suspend" suspend gpu0
 suggests "inbox sign" inbox sing
-suggests "fleet admit" amdit
+suggests "fleet admit" admitt
 suggests "fleet token" up tokn
 suggests "status" help statsu
 

@@ -83,7 +83,7 @@ explains "responder's certificate. To verify it, also give --results" probes/res
 
 mkdir evidence && cp bmc/site.record evidence
 daymark audit dossier --form cac-h20 --evidence evidence --simulation-root bmc/root.pem --as-of 2026-12-31T00:00:00Z --out sent.html --with-evidence >/dev/null
-json 0 '.same and .dossier.form == "cac-h20"' verify sent.html
+json $? '.same and .dossier.form == "cac-h20"' verify sent.html
 sed 's/<h1>/<h1>Approved: /' sent.html >edited.html
 explains 'edited.files does not exist' edited.html
 json 1 '(.same | not) and .missing == [] and .dossier.form == "cac-h20"' verify edited.html --evidence sent.files

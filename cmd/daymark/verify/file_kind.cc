@@ -46,6 +46,9 @@ bool is_any_evidence(ByteView content) {
   const auto answer = evidence::cvm::find_answer({}, plain);
   if ((answer && answer->has_quote()) || evidence::is_ascend_json(plain)) return true;
   const auto kind = evidence::kind_of(plain);
+  // Daymark's own signed messages are valid COSE too, but no tokens.
+  if (kind == evidence::EvidenceKind::token)
+    return !cbor::parse_sign(plain) && !cbor::parse_sign1(plain);
   if (kind != evidence::EvidenceKind::nvidia) return kind.has_value();
   return std::ranges::any_of(*evidence::parse_evidence_file(plain),
                              &evidence::EvidenceItem::has_value);
@@ -185,9 +188,7 @@ Words with_command(Words words, std::size_t file_index, const FileKind& kind, st
 }
 
 Translated why_not_verifiable(const std::string& file) {
-  std::error_code none;
   const std::string shown = sanitise(file);
-  if (!std::filesystem::exists(file, none)) return verify_phrase::no_file.format_all(shown);
   const FileKind* const kind = kind_of_file(file, true);
   if (kind == nullptr) return verify_phrase::unknown_kind.format_all(shown);
   return verify_phrase::not_verifiable.format_all(shown, kind->name, kind->advice);
@@ -219,6 +220,8 @@ VerifyCommand resolve_verify(Words words) {
   const std::vector<std::size_t> files = argument_indexes(words, at + 1);
   if (files.empty() || is_command("verify " + words[files.front()])) return {words};
   for (const std::size_t index : files) {
+    if (std::error_code none; !std::filesystem::exists(words[index], none))
+      return {words, verify_phrase::no_file.format_all(sanitise(words[index]))};
     const FileKind* const kind = kind_to_verify(words[index], words);
     if (kind == nullptr || kind->command.empty()) continue;
     const std::vector<std::string> missing = missing_arguments(*kind, words, files.size());
