@@ -47,6 +47,35 @@ while read -r released present; do
 done < <(sed -nE 's/^DAYMARK_RELEASED_OPTION\("([^"]+)", "([^"]+)".*/\1 \2/p' $table)
 same "no option says chip or pod" "" "$(grep -rhE '^\.B \\-.*\\-(chips?|pods?)\b' "$work/man")"
 
+# The commands of the Chinese guides have Chinese help, and no translation is stale.
+translated=("" up down status locate fleet "fleet "{token,admit,uninstall} gpu "gpu list" simulate "simulate clock"{," advance"}
+  usage "usage "{statement,export,collect} verify "verify usage" charter "charter "{keygen,export}
+  audit "audit "{new,answer,compare,firmware,dossier} service "service beacon")
+helps() { # LANGUAGE
+  local command words
+  for command in "${translated[@]}"; do
+    read -ra words <<<"$command"
+    daymark --lang "$1" "${words[@]}" --help || echo "no help for $command"
+  done
+}
+# Prints the lines without a Chinese character, except for examples and for options whose description is on the next line.
+untranslated() {
+  LC_ALL=C awk 'option != "" && !/^   / { print option }
+    { option = "" }
+    !/^  / { is_example = /^(示例|範例)/ }
+    /^$/ || /[\344-\351]/ || is_example { next }
+    /^  [^ ]/ { option = $0; next }
+    { print }
+    END { if (option != "") print option }'
+}
+for language in zh-Hans zh-Hant; do same "help without $language" "" "$(helps $language | untranslated)"; done
+same "LANG selects the help" "$(daymark --lang zh-Hant up --help)" "$(LANG=zh_TW.UTF-8 daymark up --help)"
+english=$'\n'$(helps en)$'\n'
+stale=$(sed -nE 's/^DAYMARK_HELP\("(([^"\\]|\\.)*)".*/\1/p' cmd/daymark/help/phrases.def | sed 's/\\"/"/g' | while read -r text; do
+  [[ $english == *[$' \n']"$text"$'\n'* || ($text == *: && $english == *$'\n'"$text "*) ]] || echo "$text"
+done)
+same "translations that match no help" "" "$stale"
+
 # --listen and the released pair of options give the same address.
 daymark charter keygen witness --out "$work" >/dev/null
 log=$(daymark charter keygen log --out "$work" --json | jq -r '.. | strings | select(test("^log\\+"))' | head -n 1)

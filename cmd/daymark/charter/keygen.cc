@@ -4,15 +4,21 @@
 #include "common/commands.h"
 #include "common/options.h"
 #include "common/signers.h"
-#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/phrase.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/crypto/random.h"
 #include "daymark/tlog/note_writer.h"
 
 namespace daymark::cli {
+
+namespace keygen_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "charter/keygen_phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace keygen_phrase
 
 namespace {
 
@@ -41,8 +47,8 @@ Outcome<Exit> keygen_on_token(const KeygenOptions& options, const Session& sessi
   DAYMARK_CHECK(crypto::write_opening_key(keys, open, options.folder));
   session.print(
       {{"name", keys.name}, {"sign", to_hex(keys.sign.bytes)}, {"seal", to_hex(keys.seal.bytes)}},
-      fmt::format("{0}/{1}.open (secret, mode 0600) and {0}/{1}.pub written; key id {2}",
-                  options.folder, options.name, to_hex(crypto::key_id(keys.sign).bytes)));
+      keygen_phrase::written.format(session.language(), options.folder + "/" + options.name, "open",
+                                    to_hex(crypto::key_id(keys.sign).bytes)));
   return Exit::success;
 }
 
@@ -72,14 +78,13 @@ Outcome<Exit> keygen(const KeygenOptions& options, const Session& session) {
                              {"seal", to_hex(shown.seal.bytes)},
                              {"log_vkey", tlog::format_vkey(signer, tlog::type_ed25519)},
                              {"witness_vkey", tlog::format_vkey(signer, tlog::type_cosignature)}};
-  std::string text = fmt::format("{0}.key (secret, mode 0600) and {0}.pub written; key id {1}",
-                                 stem, to_hex(crypto::key_id(shown.sign).bytes));
+  std::string text = keygen_phrase::written.format(session.language(), stem, "key",
+                                                   to_hex(crypto::key_id(shown.sign).bytes));
   if (options.spare) {
     const crypto::KeyPair spare = crypto::generate_keys(options.name + "-spare", random);
     DAYMARK_CHECK(crypto::write_keys(spare, options.folder));
     out["spare"] = to_hex(crypto::ed25519_public(spare.sign).bytes);
-    text += fmt::format(
-        "\n{0}-spare.key and {0}-spare.pub written. Store the spare key in another place.", stem);
+    text += keygen_phrase::spare_written.format(session.language(), stem);
   }
   session.print(out, text);
   return Exit::success;

@@ -1,20 +1,27 @@
 // daymark fleet admit: admits the GPUs, witnesses, mirrors and beacons that are waiting to join a
 // fleet.
 #include <algorithm>
+#include <array>
 
 #include "common/amending.h"
 #include "common/commands.h"
 #include "common/options.h"
 #include "common/order_summary.h"
-#include <fmt/format.h>
 
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/authority/client/join_requests.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/phrase.h"
 #include "daymark/base/text.h"
 
 namespace daymark::cli {
+
+namespace admit_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "fleet/admit_phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace admit_phrase
 
 namespace {
 
@@ -34,8 +41,17 @@ struct AdmitOptions {
   AuthorityAccess authority;
 };
 
+/// Translates the kind of a request, or the step that it lacks.
+std::string_view request_term(std::string_view english, Language language) {
+  static constexpr std::array terms{admit_phrase::witness, admit_phrase::mirror,
+                                    admit_phrase::beacon,  admit_phrase::voucher,
+                                    admit_phrase::consent, admit_phrase::signatures};
+  return translation_of(english, terms, language);
+}
+
 Exit show_waiting(const authority::AuthorityClient& server, const JoinRequests& waiting,
                   const Session& session) {
+  const Language language = session.language();
   Json chips = Json::array();
   Json helpers = Json::array();
   std::string text;
@@ -49,35 +65,35 @@ Exit show_waiting(const authority::AuthorityClient& server, const JoinRequests& 
                      {"lacks", client::missing_step(one)},
                      {"host", host},
                      {"warning", warning}});
-    text += fmt::format("GPU      {}  {} {}{}: needs {}\n{}", client::chip_id_text(one),
-                        sanitise(one.model), sanitise(one.serial),
-                        host.empty() ? "" : " on " + sanitise(host), client::missing_step(one),
-                        warning);
+    text += admit_phrase::waiting_gpu.format(
+        language, client::chip_id_text(one), sanitise(one.model), sanitise(one.serial),
+        host.empty() ? "" : admit_phrase::on_host.format(language, sanitise(host)),
+        request_term(client::missing_step(one), language));
+    text += warning;
   }
   for (const Helper& one : waiting.helpers) {
     helpers.push_back({{"kind", name_of(one.kind)},
                        {"name", one.name},
                        {"address", one.address},
                        {"invited", waiting.is_invited(one)}});
-    text +=
-        fmt::format("{:7}  {}  at {}{}\n", name_of(one.kind), one.name, one.address,
-                    waiting.is_invited(one) ? "" : ": not invited, so it must be admitted by name");
+    text += admit_phrase::waiting_helper.format(
+        language, request_term(name_of(one.kind), language), one.name, one.address,
+        waiting.is_invited(one) ? "" : admit_phrase::admit_by_name.in(language));
   }
   if (text.empty()) {
-    text = "Nothing is waiting to join.\n";
+    text = admit_phrase::nothing_waiting.in(language);
   } else {
-    text +=
-        "Run `daymark fleet admit NAME` to admit one, or `daymark fleet admit --all` to admit "
-        "all.\n";
+    text += admit_phrase::how_to_admit.in(language);
   }
   if (!waiting.chips.empty()) {
-    text += "Parties whose keys are on other machines sign for GPUs in `daymark inbox`.\n";
+    text += admit_phrase::sign_in_inbox.in(language);
   }
   Json admitted = Json::array();
   for (const Helper& one : waiting.admitted) {
     const std::string binds = to_rfc3339(waiting.pending->binds_at);
     admitted.push_back({{"kind", name_of(one.kind)}, {"name", one.name}, {"binds_at", binds}});
-    text += fmt::format("The {} {} is admitted from {}.\n", name_of(one.kind), one.name, binds);
+    text += admit_phrase::admitted_from.format(language, request_term(name_of(one.kind), language),
+                                               one.name, binds);
   }
   session.print({{"chips", chips}, {"helpers", helpers}, {"admitted", admitted}}, text);
   return Exit::success;
@@ -92,7 +108,7 @@ Outcome<std::string> admit_helpers(PartyConnection& party, const std::vector<Hel
   DAYMARK_TRY(const std::string result,
               amend_charter(party, next, out, session, {.ends = options.ends_fence}));
   return changes_text(changes_of(party.charter(), next)) + result +
-         "A majority of all witnesses must cosign each order.\n";
+         admit_phrase::majority_cosigns.format(session.language());
 }
 
 Outcome<Exit> save_admitting_charter(const AdmitOptions& options, JoinRequests waiting,
@@ -112,12 +128,11 @@ Outcome<Exit> save_admitting_charter(const AdmitOptions& options, JoinRequests w
   return Exit::success;
 }
 
-std::string uninvited_text(const std::vector<Helper>& uninvited) {
+std::string uninvited_text(const std::vector<Helper>& uninvited, Language language) {
   std::string out;
   for (const Helper& one : uninvited) {
-    out += fmt::format(
-        "{0} {1} was not invited by its join token. To admit it, run: daymark fleet admit {1}\n",
-        name_of(one.kind), one.name);
+    out += admit_phrase::not_invited.format(language, request_term(name_of(one.kind), language),
+                                            one.name);
   }
   return out;
 }
@@ -131,6 +146,7 @@ struct AdmittedChips {
 /// A request that fails does not prevent the others from being signed.
 AdmittedChips admit_chips(PartyConnection& party, std::vector<Admission>& waiting,
                           const Session& session) {
+  const Language language = session.language();
   Json chips = Json::array();
   std::string text;
   std::optional<Failure> failure;
@@ -143,22 +159,21 @@ AdmittedChips admit_chips(PartyConnection& party, std::vector<Admission>& waitin
     const Admission& one = waiting[i];
     const std::string& warning = warnings[i];
     const Outcome<bool>& enrolled = results[i];
-    const std::string name = fmt::format("GPU {} ({} {})", client::chip_id_text(one),
-                                         sanitise(one.model), sanitise(one.serial));
+    const Translated name = admit_phrase::gpu.format_all(client::chip_id_text(one),
+                                                         sanitise(one.model), sanitise(one.serial));
     if (!enrolled) {
       if (failure) session.log(describe(*failure, session.language()));
       failure = enrolled.error();
       if (failure->subject != client::chip_id_text(one))
-        failure->subject = name + ": " + failure->subject;
+        failure->subject = in_language(name, Language::english) + ": " + failure->subject;
       continue;
     }
     chips.push_back(
         {{"chip", client::chip_id_text(one)}, {"enrolled", *enrolled}, {"warning", warning}});
     text += warning;
-    text += fmt::format("{}: {}\n", name,
-                        *enrolled
-                            ? "enrolled"
-                            : fmt::format("signed; it still needs {}", client::missing_step(one)));
+    text += *enrolled ? admit_phrase::enrolled.format(language, name)
+                      : admit_phrase::still_needs.format(
+                            language, name, request_term(client::missing_step(one), language));
   }
   return {std::move(chips), std::move(text), std::move(failure)};
 }
@@ -182,10 +197,11 @@ Outcome<Exit> sign_for(const AdmitOptions& options, JoinRequests waiting, PartyC
   }
   auto& [chips, text, failure] = admitted;
   Json out{{"chips", chips}, {"binds_at", nullptr}, {"proposal", nullptr}};
-  const std::string left_out = options.all ? uninvited_text(client::remove_uninvited(waiting)) : "";
+  const std::string left_out =
+      options.all ? uninvited_text(client::remove_uninvited(waiting), session.language()) : "";
   text += left_out;
   if (!left_out.empty() && !waiting.helpers.empty()) {
-    text += "You can do that after the following amendment takes effect.\n";
+    text += admit_phrase::after_amendment.in(session.language());
   }
   bool is_changed = !chips.empty();
   if (!waiting.helpers.empty()) {
@@ -200,7 +216,8 @@ Outcome<Exit> sign_for(const AdmitOptions& options, JoinRequests waiting, PartyC
     session.log(describe(*failure, session.language()));
     out["error"] = error_json(failure->error.code, session.language());
   }
-  session.print(out, text.empty() ? "Nothing is waiting to join.\n" : text);
+  session.print(out,
+                text.empty() ? admit_phrase::nothing_waiting.format(session.language()) : text);
   return failure ? Exit::not_done : Exit::success;
 }
 
@@ -212,11 +229,9 @@ Outcome<Exit> decline(const authority::AuthorityClient& client, const JoinReques
                           const std::string& name) -> Outcome<void> {
     DAYMARK_TRY(const std::string credential, client.decline(kind, id));
     declined.push_back({{"name", name}, {"credential", credential}});
-    text += name + ": declined.";
+    text += admit_phrase::declined.format(session.language(), name);
     if (!credential.empty()) {
-      text +=
-          fmt::format(" To block its machine, run: daymark fleet revoke {} --data-dir {}/authority",
-                      credential, home_folder());
+      text += admit_phrase::block_machine.format(session.language(), credential, home_folder());
     }
     text += "\n";
     return {};

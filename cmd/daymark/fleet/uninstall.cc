@@ -9,9 +9,16 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/phrase.h"
 #include "daymark/node/installation/lifecycle.h"
 
 namespace daymark::cli {
+
+namespace uninstall_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "fleet/uninstall_phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace uninstall_phrase
 
 namespace {
 
@@ -21,28 +28,17 @@ struct UninstallOptions {
   bool discards_data = false;
 };
 
-std::string losses_text(const std::vector<installation::Loss>& losses) {
-  std::string out;
-  for (const installation::Loss& loss : losses)
-    out += "  - " + loss.text + "\n";
-  return out;
-}
-
 std::string uninstall_refusal(const std::string& root,
-                              const std::vector<installation::Loss>& losses) {
-  if (losses.empty()) {
-    return fmt::format(
-        "This would stop Daymark and remove its installation in {}.\n"
-        "Nothing was changed. To remove it, add --yes.\n",
-        root);
-  }
-  return fmt::format(
-      "Removing the installation in {} would destroy:\n{}"
-      "Nothing was changed. To remove it anyway, add --yes --discard-data.\n",
-      root, losses_text(losses));
+                              const std::vector<installation::Loss>& losses, Language language) {
+  if (losses.empty()) return uninstall_phrase::would_remove.format(language, root);
+  std::string list;
+  for (const installation::Loss& loss : losses)
+    list += "  - " + in_language(loss.translated, language) + "\n";
+  return uninstall_phrase::would_destroy.format(language, root, list);
 }
 
 Outcome<Exit> uninstall(const UninstallOptions& options, const Session& session) {
+  const Language language = session.language();
   const installation::Directory directory(home_folder(options.directory));
   DAYMARK_TRY(const auto losses, installation::find_losses(directory));
   nlohmann::ordered_json out{{"folder", directory.root()},
@@ -51,28 +47,26 @@ Outcome<Exit> uninstall(const UninstallOptions& options, const Session& session)
   for (const installation::Loss& loss : losses)
     out["losses"].push_back({{"kind", loss.kind}, {"text", loss.text}});
   if (!options.is_confirmed || (!losses.empty() && !options.discards_data)) {
-    session.print(out, uninstall_refusal(directory.root(), losses));
+    session.print(out, uninstall_refusal(directory.root(), losses, language));
     return Exit::wrong_use;
   }
   DAYMARK_TRY(const bool was_running, installation::stop_installation(directory, sleep_for));
   // The host service saves its last usage records when it stops.
   DAYMARK_TRY(const auto final_losses, installation::find_losses(directory));
   if (was_running && !final_losses.empty() && !options.discards_data) {
-    return refuse(
-        errc::usage_wrong, {},
-        "Daymark was stopped, and saved data that would be lost. Run `daymark fleet uninstall` "
-        "to list it.");
+    return refuse(errc::usage_wrong, {}, uninstall_phrase::saved_data.format(language));
   }
   DAYMARK_TRY(const std::vector<std::string> kept, installation::remove_installation(directory));
   out["removed"] = true;
   out["kept"] = kept;
-  std::string text = fmt::format("Removed the installation in {}.\n", directory.root());
+  std::string text = uninstall_phrase::removed.format(language, directory.root());
   for (const installation::Loss& loss : losses) {
-    if (loss.kind == "charter") text += "Also removed: " + loss.text + "\n";
+    if (loss.kind == "charter")
+      text += uninstall_phrase::also_removed.format(language, loss.translated);
   }
-  if (!kept.empty()) text += fmt::format("These were kept: {}.\n", fmt::join(kept, ", "));
-  text +=
-      "If a systemd unit runs `daymark up`, disable it, or it will create a new installation.\n";
+  if (!kept.empty())
+    text += uninstall_phrase::kept.format(language, fmt::to_string(fmt::join(kept, ", ")));
+  text += uninstall_phrase::disable_unit.format(language);
   session.print(out, text);
   return Exit::success;
 }

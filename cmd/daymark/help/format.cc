@@ -65,6 +65,12 @@ class HelpFormatter : public CLI::Formatter {
     return text;
   }
 
+  /// A description may follow the option after a single space, where translated_help() misses it.
+  std::string make_option_desc(const CLI::Option* option) const override {
+    return std::string(
+        translation_of(option->get_description(), help_phrases, session_->language()));
+  }
+
   std::string make_option_name(const CLI::Option* option, bool is_positional) const override {
     return is_positional ? Formatter::make_option_name(option, true) : shown_names(*option);
   }

@@ -109,6 +109,7 @@ Outcome<Exit> serve(ServeOptions options, const Session& session) {
   DAYMARK_TRY(const crypto::KeyPair key, crypto::read_key_pair(options.key_file));
   DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::parse(options.place), "--location"));
   options.beacon.name = key.name;
+  options.beacon.language = session.language();
   options.beacon.settings.key = key.sign;
   options.beacon.settings.batch_interval = Millis{options.batch_ms};
   options.beacon.busy = Millis{options.busy_ms};

@@ -5,6 +5,7 @@
 
 #include "common/commands.h"
 #include "common/options.h"
+#include "usage/phrases.h"
 #include "usage/records.h"
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -54,11 +55,14 @@ Outcome<void> write_proof(const std::string& file, const usage::CollectedUsage& 
     if (const usage::AttestedRecords* const series = home.whole_month(i, options.month)) {
       shown.push_back(usage::choose_whole_month(*series, usage::month_named(options.month)));
     } else {
-      session.log(home.chips[i].chip.name + " is left out of " + file +
-                  ": some of its records of this period are missing or were changed");
+      session.log(
+          usage_phrase::gpu_left_out.format(session.language(), home.chips[i].chip.name, file));
     }
   }
-  if (shown.empty()) return refuse(errc::ledger_not_counted, file, "try another --month");
+  if (shown.empty()) {
+    return refuse(errc::ledger_not_counted, file,
+                  usage_phrase::try_another_month.format(session.language()));
+  }
   const usage::JobLabels labels = usage::labels_shown(shown, options, home.labels);
   DAYMARK_CHECK(write_usage_proof(file, shown, options.month, labels));
   return {};
@@ -92,11 +96,8 @@ Outcome<Exit> export_usage(ReportOptions options, const Session& session) {
   log_label_input(options.labels, home, session);
   options.shape.by = column_names(options.shape);
   DAYMARK_CHECK(write_proof(options.proof, home, statement_options_of(options.shape), session));
-  session.print(
-      {{"file", options.proof}, {"month", options.shape.month}},
-      fmt::format("Wrote {}. It contains the names of jobs, programs, users and accounts. "
-                  "Pass it to `daymark usage statement --include` or `daymark usage fleet`.",
-                  options.proof));
+  session.print({{"file", options.proof}, {"month", options.shape.month}},
+                usage_phrase::exported.format(session.language(), options.proof));
   return Exit::success;
 }
 

@@ -8,9 +8,16 @@
 
 #include "daymark/base/exposition.h"
 #include "daymark/base/file.h"
+#include "daymark/base/phrase.h"
 #include "daymark/net/signals.h"
 
 namespace daymark::beacon {
+
+namespace server_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/beacon/phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace server_phrase
 
 namespace {
 
@@ -21,10 +28,10 @@ std::string start_line(const BeaconOptions& options, const net::Endpoint& local)
   const order::PlaceE7& place = options.settings.place;
   constexpr double unit = 1e-7;
   std::string line =
-      fmt::format("beacon {}: listening on udp {}, location {:.4f} {:.4f}", options.name,
-                  net::print_endpoint(local), unit * place.latitude, unit * place.longitude);
+      server_phrase::listening.format(options.language, options.name, net::print_endpoint(local),
+                                      unit * place.latitude, unit * place.longitude);
   if (options.settings.simulated_fault.any())
-    line += ", SIMULATED FAULT: this beacon signs false statements";
+    line += server_phrase::simulated_fault.in(options.language);
   return line;
 }
 

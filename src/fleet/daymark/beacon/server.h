@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
 #include "daymark/beacon/service.h"
 #include "daymark/beacon/stamp.h"
@@ -32,6 +33,7 @@ struct BeaconOptions {
   /// written.
   std::string metrics_file = {};  // NOLINT(readability-redundant-member-init)
   BeaconSettings settings;
+  Language language = Language::english;  ///< The language of the line that run_beacon prints.
 };
 
 /// What the counters say, for the textfile collector; `name` is the beacon's.

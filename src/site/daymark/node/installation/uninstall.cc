@@ -13,6 +13,7 @@
 #include "daymark/base/file.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
+#include "daymark/node/installation/phrases_internal.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/tlog/log_disk.h"
@@ -148,6 +149,10 @@ std::vector<GovernedChip> chips_with_files(const Settings& settings) {
   return out;
 }
 
+Loss make_loss(const char* kind, const Translated& text) {
+  return {kind, in_language(text, Language::english), text};
+}
+
 void add_gpu_losses(const Directory& directory, const Settings& settings, std::vector<Loss>& out) {
   std::vector<std::string> enrolled;
   std::vector<std::string> metered;
@@ -163,15 +168,11 @@ void add_gpu_losses(const Directory& directory, const Settings& settings, std::v
   }
   if (!enrolled.empty()) {
     out.push_back(
-        {"gpus", fmt::format("The keys and state of enrolled GPUs: {}. They stay in the "
-                             "fleet's records until they are released with `daymark gpu retire`.",
-                             fmt::join(enrolled, ", "))});
+        make_loss("gpus", phrase::loss_gpus.format_all(fmt::to_string(fmt::join(enrolled, ", ")))));
   }
   if (!metered.empty()) {
-    out.push_back(
-        {"usage", fmt::format("The usage records of {}, which exist only on this "
-                              "machine. Save them first with `daymark usage export --out FILE`.",
-                              fmt::join(metered, ", "))});
+    out.push_back(make_loss(
+        "usage", phrase::loss_usage.format_all(fmt::to_string(fmt::join(metered, ", ")))));
   }
 }
 
@@ -180,34 +181,27 @@ void add_fleet_losses(const Directory& directory, std::vector<Loss>& out) {
   for (const Path& file : matching_paths(directory.keys() + "/*.key"))
     keys.push_back(file.stem().string());
   if (!keys.empty()) {
-    out.push_back({"keys", fmt::format("The secret keys in {}, which may be the only copies: {}.",
-                                       directory.keys(), fmt::join(keys, ", "))});
+    out.push_back(make_loss("keys", phrase::loss_keys.format_all(
+                                        directory.keys(), fmt::to_string(fmt::join(keys, ", ")))));
   }
   if (is_on_disk(directory.usage_key())) {
-    out.push_back({"keys", "The usage key " + directory.usage_key() +
-                               ", without which no statement can name the collected jobs."});
+    out.push_back(make_loss("keys", phrase::loss_usage_key.format_all(directory.usage_key())));
   }
   if (is_on_disk(directory.part(key::authority) + "/log")) {
-    out.push_back(
-        {"log",
-         "The authority's log and database. Without them, no GPU in the fleet "
-         "gets another licence or order. Save them with `daymark fleet backup --with-keys`."});
+    out.push_back(make_loss("log", phrase::loss_log));
   }
   for (const Path& path : replaced_authorities(directory)) {
-    out.push_back({"log", "The authority's log and database from before a restore, in " +
-                              path.string() + "."});
+    out.push_back(make_loss("log", phrase::loss_replaced_log.format_all(path.string())));
   }
   if (!matching_paths(directory.part(key::mirror) + "/log-*").empty()) {
-    out.push_back({"log", "This mirror's copy of the fleet's log."});
+    out.push_back(make_loss("log", phrase::loss_mirror));
   }
   if (is_on_disk(directory.gate() + "/state.json")) {
-    out.push_back({"gate",
-                   "The state of the device gate, which keeps blocking the GPUs until you "
-                   "run `daymark gate enforce --off`."});
+    out.push_back(make_loss("gate", phrase::loss_gate));
   }
   for (const char* const name : {"pods/log", "fleet/censuses", "fleet/lists", "unsealing"}) {
     if (is_on_disk(directory.part(name))) {
-      out.push_back({"records", "The records in " + directory.part(name) + "."});
+      out.push_back(make_loss("records", phrase::loss_records.format_all(directory.part(name))));
     }
   }
 }
@@ -218,10 +212,7 @@ void add_service_loss(const Directory& directory, const Settings& settings,
     const std::string_view role = name_of(service);
     const auto keys = crypto::read_public_keys(directory.public_key(role));
     out.push_back(
-        {"charter",
-         fmt::format("This machine's {}. If it was admitted, it stays in the charter "
-                     "until the parties replace it with `daymark fleet admit NEW --replace {}`.",
-                     role, keys ? keys->name : "OLD")});
+        make_loss("charter", phrase::loss_service.format_all(role, keys ? keys->name : "OLD")));
   }
 }
 

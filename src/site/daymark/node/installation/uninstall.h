@@ -5,14 +5,16 @@
 #include <vector>
 
 #include "daymark/base/failure.h"
+#include "daymark/base/phrase.h"
 #include "daymark/node/installation/directory.h"
 
 namespace daymark::installation {
 
 /// Something that cannot be recreated once the installation is removed.
 struct Loss {
-  std::string kind;  ///< "gpus", "usage", "keys", "log", "gate", "records" or "charter"
-  std::string text;  ///< What it is, and how to keep it, in English sentences.
+  std::string kind;       ///< "gpus", "usage", "keys", "log", "gate", "records" or "charter"
+  std::string text;       ///< What it is, and how to keep it, in English sentences.
+  Translated translated;  ///< The same text in every language.
 };
 
 /// True if remove_installation was interrupted in this directory.
