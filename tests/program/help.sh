@@ -19,7 +19,7 @@ says() { # STATUS PATTERN COMMAND… : one line on stderr that holds the pattern
 }
 
 daymark --help >"$work/help"
-succeeds test "$(awk '/^  / { print $1 }' "$work/help" | head -n 4 | xargs)" = "usage audit locate order"
+succeeds test "$(awk '/^  / { print $1 }' "$work/help" | head -n 4 | xargs)" = "usage audit locate gpu"
 succeeds test "$(grep -c '^Subcommands:' "$work/help")" = 0 # Every command is in a group.
 says 2 '^daymark: A command is missing or unknown. Did you mean .daymark status.' statsu
 says 2 'Did you mean .daymark charter check.' charter chek

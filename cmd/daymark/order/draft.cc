@@ -221,7 +221,7 @@ Outcome<std::string> licence_terms(const DraftOptions& options) {
   if (options.lasting.empty()) {
     return refuse(
         errc::usage_wrong, "--for",
-        "Specify how long the licences last, for example --for 30d, or give a terms file.");
+        "Specify how long the licences last, for example --for 7d, or give a terms file.");
   }
   DAYMARK_TRY(const Millis validity, duration_argument("--for", options.lasting));
   const nlohmann::json terms{{"validity_s", validity.value / 1000},
@@ -382,7 +382,7 @@ void define_order_draft(CLI::App& command, Session& session) {
       "The new owner's signing key, which consents to the transfer (transfer orders)");
   add_end_fence_option(command, options->ends_fence);
   command.footer(
-      "Example: daymark order draft license --for 30d --cluster 64 --propose\n"
+      "Example: daymark order draft license --for 7d --cluster 64 --propose\n"
       "This proposes that at most 64 GPUs may work together. The limit takes effect only after "
       "enough parties have signed it with `daymark inbox`.\n"
       "To stop GPUs for a time, use `daymark gpu suspend`.");
