@@ -12,6 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/phrase.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/charter/charter_file.h"
 #include "daymark/order/charter/charter_text.h"
@@ -19,6 +20,12 @@
 #include "daymark/order/errors.h"
 
 namespace daymark::cli {
+
+namespace export_phrase {
+#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "charter/export_phrases.def"
+#undef DAYMARK_PHRASE
+}  // namespace export_phrase
 
 namespace {
 
@@ -128,14 +135,15 @@ Outcome<Exit> export_charter(const CharterExportOptions& options, const Session&
                   : name_key_holders(charter, party->signing(), document));
   DAYMARK_TRY(const std::string kept, order::save_charter(options.out, history.in_force));
   if (!kept.empty()) document["kept"] = kept;
-  std::string text = kept_text(options.out, kept) +
-                     fmt::format("{}: revision {}, fingerprint {}\nIt was verified from {}.\n",
-                                 options.out, charter.revision, to_hex(charter.hash), origin) +
-                     holders;
+  std::string text =
+      kept_text(options.out, kept) +
+      export_phrase::exported.format(session.language(), options.out, charter.revision,
+                                     to_hex(charter.hash), origin) +
+      holders;
   if (history.pending) {
     const std::string binds = to_rfc3339(history.pending->binds_at);
     document["next_binds_at"] = binds;
-    text += fmt::format("An amendment replaces it at {}. Export it again then.\n", binds);
+    text += export_phrase::export_again.format(session.language(), binds);
   }
   session.print(document, text);
   return Exit::success;
