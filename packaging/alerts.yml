@@ -1,25 +1,25 @@
 # Prometheus alert rules for Daymark. They use the agents' metrics (`daymark up --metrics` or
-# `daymark agent run --metrics`) and the authority's /metrics endpoint.
+# `daymark service agent --metrics-file`) and the authority's /metrics endpoint.
 groups:
   - name: daymark
     rules:
       - alert: DaymarkChipStands
         expr: daymark_chip_may_work == 0
         for: 1m
-        annotations: {summary: "GPU {{ $labels.chip }} is stopped. To see why, run: daymark why {{ $labels.chip }}"}
+        annotations: {summary: "GPU {{ $labels.chip }} is stopped. To see why, run: daymark gpu why {{ $labels.chip }}"}
       - alert: DaymarkLicenceEnds
         expr: daymark_licence_left_seconds < 2 * 86400
         for: 1h
         annotations: {summary: "The licence of GPU {{ $labels.chip }} expires within two days and has not been renewed"}
       - alert: DaymarkOrderAnnounced
         expr: daymark_restriction_in_seconds > 0
-        annotations: {summary: "An order or stricter licence terms will soon restrict GPU {{ $labels.chip }}. For the details, run: daymark why {{ $labels.chip }}"}
+        annotations: {summary: "An order or stricter licence terms will soon restrict GPU {{ $labels.chip }}. For the details, run: daymark gpu why {{ $labels.chip }}"}
       - alert: DaymarkAmendmentAnnounced
         expr: daymark_amendment_in_seconds > 0
-        annotations: {summary: "The charter of GPU {{ $labels.chip }} is being amended. To see who signed, run: daymark why {{ $labels.chip }}"}
+        annotations: {summary: "The charter of GPU {{ $labels.chip }} is being amended. To see who signed, run: daymark gpu why {{ $labels.chip }}"}
       - alert: DaymarkLicenceDenied
         expr: daymark_licence_denied == 1
-        annotations: {summary: "GPU {{ $labels.chip }} was denied its next licence. For the reason and the deadline for an appeal, run: daymark why {{ $labels.chip }}"}
+        annotations: {summary: "GPU {{ $labels.chip }} was denied its next licence. For the reason and the deadline for an appeal, run: daymark gpu why {{ $labels.chip }}"}
       - alert: DaymarkTimeAges
         expr: daymark_time_fresh == 0
         for: 10m
@@ -38,7 +38,7 @@ groups:
         expr: daymark_accelerator_answers == 0
         for: 5m
         annotations: {summary: "{{ $labels.name }} on {{ $labels.instance }} is not responding to its driver"}
-      # `daymark host release-driver` is planned maintenance, and ends by itself.
+      # `daymark gpu release-driver` is planned maintenance, and ends by itself.
       - alert: DaymarkGpuNotMetered
         expr: daymark_gpu_metering_problem{reason!="released"} == 1
         for: 5m

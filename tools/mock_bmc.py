@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs mock BMCs of servers with eight H20 GPUs on loopback ports, for trying `daymark stocktake answer --bmcs`.
+"""Runs mock BMCs of servers with eight H20 GPUs on loopback ports, for trying `daymark audit answer --bmcs`.
 
 It writes these files to DIRECTORY, the last one when the BMCs are ready: shipping.csv (the GPUs), root.pem (the test root that their
 signatures lead to), tls-ca.pem, credentials.csv and bmcs.csv. It runs until it is stopped, and then prints the number of open sessions.

@@ -1,6 +1,6 @@
 #!/bin/sh
 # Answers a stocktake (inventory audit) on every GPU node of a Slurm cluster, as soon as each node's GPUs are free:
-#   stocktake.sh /shared/site.challenge [--site B …]     (takes the options of `daymark stocktake answer`)
+#   stocktake.sh /shared/site.challenge [--site B …]     (takes the options of `daymark audit answer`)
 # All nodes must be able to read the challenge. Answers are written next to it, unless you give --out /shared/directory.
 # Exits with 1 and lists the nodes that did not answer, including any still busy after DAYMARK_WAIT seconds (default 600).
 [ $# -gt 0 ] || { sed -n '2,5s/^# //p' "$0" >&2; exit 2; }

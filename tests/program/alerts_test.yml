@@ -52,12 +52,12 @@ tests:
         alertname: DaymarkLicenceDenied
         exp_alerts:
           - exp_labels: {chip: a}
-            exp_annotations: {summary: "GPU a was denied its next licence. For the reason and the deadline for an appeal, run: daymark why a"}
+            exp_annotations: {summary: "GPU a was denied its next licence. For the reason and the deadline for an appeal, run: daymark gpu why a"}
       - eval_time: 1m
         alertname: DaymarkAmendmentAnnounced
         exp_alerts:
           - exp_labels: {chip: b}
-            exp_annotations: {summary: "The charter of GPU b is being amended. To see who signed, run: daymark why b"}
+            exp_annotations: {summary: "The charter of GPU b is being amended. To see who signed, run: daymark gpu why b"}
       - {eval_time: 1m, alertname: DaymarkOrderAnnounced}
   - name: a GPU that is not metered, but not a short fault or a released driver
     interval: 1m

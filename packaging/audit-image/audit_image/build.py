@@ -9,7 +9,7 @@ from .staging import Staging
 
 
 def build_image(package_directory: Path, program: Path, driver: Path | None, scratch: Path, out: Path) -> dict[str, Any]:
-    """Writes the image to `out`, and returns the document that `daymark stocktake new --image` reads."""
+    """Writes the image to `out`, and returns the document that `daymark audit new --audit-image` reads."""
     tree, root_partition, boot_file = scratch / "tree", scratch / "root.img", scratch / "uki.efi"
     versions = packages.unpack(package_directory, tree)
     kernel = Kernel(tree)

@@ -14,7 +14,7 @@ from .staging import is_x86_64_elf
 from .tools import ImageError
 
 SETTINGS = {
-    "collector": ("URL", "address of `daymark stocktake collect`, such as http://192.0.2.10:4470"),
+    "collector": ("URL", "address of `daymark audit collect`, such as http://192.0.2.10:4470"),
     "address": ("ADDRESS/PREFIX", "static IPv4 address, such as 192.0.2.20/24 (default: DHCP)"),
     "gateway": ("ADDRESS", "default gateway for a static address"),
     "dns": ("ADDRESS", "DNS server (default: from DHCP)"),

@@ -10,7 +10,7 @@
 
 - name: Report why there is no token
   ansible.builtin.fail:
-    msg: "`daymark up token` failed on {{ daymark_authority }}: {{ daymark_token.stdout | default('') }} {{ daymark_token.stderr | default('') }}"
+    msg: "`daymark fleet token` failed on {{ daymark_authority }}: {{ daymark_token.stdout | default('') }} {{ daymark_token.stderr | default('') }}"
   when: daymark_token.rc | default(1) != 0
 
 - name: Create the token's directory

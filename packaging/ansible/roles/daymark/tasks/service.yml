@@ -21,7 +21,7 @@
   ansible.builtin.fail:
     msg: >-
       This node already has its own fleet in /var/lib/daymark, so it cannot join another. If you don't need that fleet's keys and
-      records, stop the service and run `daymark uninstall` on the node.
+      records, stop the service and run `daymark fleet uninstall` on the node.
   when: daymark_joined.rc == 1 and inventory_hostname != daymark_authority
 
 - name: Join the fleet
