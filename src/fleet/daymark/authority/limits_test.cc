@@ -5,7 +5,6 @@
 #include "daymark/authority/authority.h"
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/protocol/answers.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/gate_opening.h"
 #include "daymark/authority/protocol/grants_testing.h"
 #include "daymark/authority/protocol/proposal.h"
@@ -14,7 +13,7 @@
 #include "daymark/authority/routes/routes.h"
 #include "daymark/authority/storage/records_testing.h"
 #include "daymark/base/hex.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/finding_testing.h"
@@ -323,8 +322,9 @@ TEST_F(LimitsTest, ASyncOrAGroupOfRequestsTwiceIsStoredOnce) {
                  {.statements = {{sync::Kind::receipt, device.chip.id, fleet.receipts[0]}}})));
   const order::testing::Chip chip = order::testing::World::chip(5);
   const auto answer = order::make_answer({}, fleet.office.world.charter().hash, chip.secret);
-  post_twice("/admissions/group", operators,
-             text(print_byte_strings({print_admission({chip.key, "H20", "5", answer, {}, {}})})));
+  post_twice(
+      "/admissions/group", operators,
+      text(cbor::print_byte_strings({print_admission({chip.key, "H20", "5", answer, {}, {}})})));
   for (const auto kind : {DocumentKind::receipt, DocumentKind::admission})
     EXPECT_EQ(fleet.office.records->documents_of_all(kind)->size(), 1U);
 }

@@ -2,7 +2,7 @@
 
 #include <array>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/fields_internal.h"
 
@@ -13,10 +13,6 @@ namespace {
 using cbor::Reader;
 using cbor::Writer;
 using Bytes = std::vector<Byte>;
-
-Bytes copy_of(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
 
 /// Runs `read` over the result part of a response that exchange has checked.
 template <class Read>
@@ -52,7 +48,7 @@ Outcome<Bytes> Client::exchange_for_bytes(const std::function<void(Writer&)>& re
   DAYMARK_TRY(const ByteView bytes, read_result(response, [](Reader& reader) {
                 return reader.read_bytes(0, response_size_max);
               }));
-  return copy_of(bytes);
+  return cbor::owned(bytes);
 }
 
 Outcome<Identity> Client::identify() {
@@ -193,14 +189,14 @@ Outcome<UsagePreview> Client::preview_usage(const UsageRequest& usage) {
     DAYMARK_CHECK(in.enter_array_of(2));
     DAYMARK_TRY(const ByteView record, in.read_bytes(1, ledger::record_size_max));
     DAYMARK_TRY(const ByteView saved, in.read_bytes(1, ledger::SumTree::state_size_max));
-    return UsagePreview{copy_of(record), copy_of(saved)};
+    return UsagePreview{cbor::owned(record), cbor::owned(saved)};
   });
 }
 
 Outcome<CountedUsage> Client::record_usage(const UsageRequest& usage) {
   DAYMARK_TRY(const Bytes response, exchange([&](Writer& w) { write_usage_request(usage, w); }));
   DAYMARK_TRY(const UsageAnswer answer, read_result(response, read_usage_answer));
-  return CountedUsage{copy_of(answer.record), answer.head};
+  return CountedUsage{cbor::owned(answer.record), answer.head};
 }
 
 Outcome<Bytes> Client::open_ranging(std::uint8_t beacon) {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/emergency.h"
@@ -95,9 +95,7 @@ std::vector<Byte> write_scope(ScopeContent scope) {
   std::ranges::sort(targets, {}, &Target::chip);
   return cbor::encode([&](Writer& out) {
     out.open_array(scope.appeal.empty() ? 3 : 4);
-    out.open_array(targets.size());
-    for (const Target& target : targets)
-      put_target(out, target);
+    cbor::put_list(out, targets, put_target);
     out.put_text(scope.reason);
     if (scope.finding.empty()) {
       out.put_null();

@@ -2,7 +2,7 @@
 
 #include <optional>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/crypto/seal.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fields_internal.h"
@@ -90,9 +90,7 @@ void put_times(cbor::Writer& out, const DraftTimes& times) {
 
 void put_seal(cbor::Writer& out, const crypto::Sealed& sealed) {
   out.put_bytes(sealed.box);
-  out.open_array(sealed.keys.size());
-  for (const std::vector<Byte>& key : sealed.keys)
-    out.put_bytes(key);
+  cbor::put_byte_strings(out, sealed.keys);
 }
 
 /// What is signed: order.h shows the items.

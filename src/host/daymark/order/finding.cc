@@ -4,7 +4,7 @@
 #include <memory>
 
 #include "daymark/cbor/cose.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fields_internal.h"
@@ -144,22 +144,17 @@ Result<FindingPayload> parse_payload(ByteView payload) {
   DAYMARK_CHECK(read_version(in, errc::finding_malformed));
   DAYMARK_TRY(out.fleet.bytes, in.read_array_of_bytes<FleetId::size>(field::fleet));
   DAYMARK_TRY(out.commitment, read_digest(in, field::commitment));
-  DAYMARK_TRY(const ByteView box, in.read_bytes(72, order_size_max, field::box));
-  out.sealed.box.assign(box.begin(), box.end());
-  DAYMARK_TRY(const std::size_t count, in.enter_array(parties_max, field::box));
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView key, in.read_bytes(80, 80, field::box));
-    out.sealed.keys.emplace_back(key.begin(), key.end());
-  }
+  DAYMARK_TRY(out.sealed.box, cbor::read_owned(in, 72, order_size_max, field::box));
+  const auto read_sealed_key = [](Reader& from) {
+    return cbor::read_owned(from, 80, 80, field::box);
+  };
+  DAYMARK_TRY(out.sealed.keys, cbor::read_list(in, parties_max, read_sealed_key, field::box));
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
 
 Result<std::vector<Byte>> read_answer(Reader& in) {
-  if (in.next_is_null()) {
-    DAYMARK_CHECK(in.read_null(field::finding));
-    return std::vector<Byte>{};
-  }
+  if (cbor::skip_null(in)) return std::vector<Byte>{};
   DAYMARK_TRY(const ByteView answer, in.read_bytes(1, answer_size_max, field::finding));
   DAYMARK_TRY(const cbor::Sign1 message, cbor::parse_sign1(answer));
   DAYMARK_CHECK(parse_answer(message.payload));
@@ -177,11 +172,8 @@ Result<FindingNotice> parse_notice(ByteView encoded) {
   DAYMARK_CHECK(read_subject(in, out));
   DAYMARK_TRY(out.code, read_plain(in, finding_code_max));
   DAYMARK_TRY(out.rule, read_plain(in, finding_text_max));
-  DAYMARK_TRY(const std::size_t count, in.enter_array(finding_evidence_max, field::evidence));
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const Evidence one, read_evidence(in));
-    out.evidence.push_back(one);
-  }
+  DAYMARK_TRY(out.evidence,
+              cbor::read_list(in, finding_evidence_max, read_evidence, field::evidence));
   DAYMARK_TRY(out.issued, internal::read_time(in, field::issued));
   DAYMARK_TRY(out.answer_until, internal::read_time(in, field::until));
   DAYMARK_CHECK(in.expect_end());

@@ -1,8 +1,7 @@
 #include <utility>
 
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/crypto/seal.h"
 #include "daymark/order/errors.h"
@@ -19,10 +18,6 @@ using cbor::Writer;
 
 /// COSE_Sign around a payload, with four signatures.
 constexpr std::size_t finding_overhead = 16 + 4 * 90;
-
-std::vector<Byte> owned(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
 
 std::vector<Byte> write_finding_content(const NoticeFile& file, const Decision& decision) {
   return cbor::encode([&](Writer& out) {
@@ -63,7 +58,7 @@ Result<NoticeFile> parse_notice_file(ByteView encoded) {
   DAYMARK_TRY(out.answer, internal::read_answer(in));
   DAYMARK_CHECK(in.expect_end());
   DAYMARK_CHECK(parse_notice(notice));
-  out.notice = owned(notice);
+  out.notice = cbor::owned(notice);
   return out;
 }
 
@@ -91,9 +86,7 @@ Result<FindingFile> decide(const NoticeFile& file, const Decision& decision, con
     writer.put_bytes(charter.fleet.view());
     writer.put_bytes(commitment);
     writer.put_bytes(sealed.box);
-    writer.open_array(sealed.keys.size());
-    for (const std::vector<Byte>& key : sealed.keys)
-      writer.put_bytes(key);
+    cbor::put_byte_strings(writer, sealed.keys);
   });
   if (out.payload.size() + finding_overhead > order_size_max) {
     return fail(errc::order_size, field::content);
@@ -141,11 +134,11 @@ Result<FindingFile> open_finding(ByteView envelope, const crypto::ExchangeSecret
   DAYMARK_TRY(const std::vector<Byte> plain, crypto::open(payload.sealed, key));
   FindingFile out;
   if (plain.size() < out.salt.size()) return fail(errc::order_commitment, field::box);
-  out.payload = owned(message.payload);
+  out.payload = cbor::owned(message.payload);
   for (const cbor::SignerEntry& signer : message.signer_list())
     out.signatures.push_back({signer.key, signer.signature});
   out.salt = array_of<sizeof(Digest)>(ByteView(plain).first(out.salt.size()));
-  out.content = owned(ByteView(plain).subspan(out.salt.size()));
+  out.content = cbor::owned(ByteView(plain).subspan(out.salt.size()));
   DAYMARK_CHECK(read_finding(out));
   return out;
 }

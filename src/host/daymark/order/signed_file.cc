@@ -1,6 +1,7 @@
 #include <algorithm>
 
 #include "daymark/cbor/errors.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fields_internal.h"
@@ -51,13 +52,11 @@ Result<SignedFile> read_signed_file(ByteView encoded, Errc malformed) {
   cbor::Reader in(encoded);
   DAYMARK_CHECK(in.enter_array_of(5));
   DAYMARK_CHECK(read_version(in, malformed));
-  DAYMARK_TRY(const ByteView payload, in.read_bytes(1, order_size_max));
+  DAYMARK_TRY(out.payload, cbor::read_owned(in, 1, order_size_max));
   DAYMARK_TRY(out.signatures, read_file_signatures(in));
   DAYMARK_TRY(out.salt, read_digest(in, field::salt));
-  DAYMARK_TRY(const ByteView content, in.read_bytes(0, content_size_max, field::content));
+  DAYMARK_TRY(out.content, cbor::read_owned(in, 0, content_size_max, field::content));
   DAYMARK_CHECK(in.expect_end());
-  out.payload.assign(payload.begin(), payload.end());
-  out.content.assign(content.begin(), content.end());
   return out;
 }
 

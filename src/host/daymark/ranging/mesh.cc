@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/ranging/errors.h"
 
 namespace daymark::ranging {
@@ -16,8 +15,6 @@ constexpr std::size_t entry_items = 3;
 constexpr std::uint64_t mesh_version = 1;
 constexpr std::int64_t mesh_latitude_max = 900'000'000;
 constexpr std::int64_t mesh_longitude_max = 1'800'000'000;
-/// 9999-12-31T23:59:59.999Z: what RFC 3339 can still write.
-constexpr std::uint64_t mesh_time_max = 253'402'300'799'999;
 
 bool within(std::int64_t value, std::int64_t most) {
   return value >= -most && value <= most;
@@ -34,8 +31,7 @@ Result<MeshEntry> read_entry(cbor::Reader& reader) {
   DAYMARK_CHECK(reader.enter_array_of(entry_items));
   DAYMARK_TRY(out.peer.bytes, reader.read_array_of_bytes<32>(field::beacon_key));
   DAYMARK_TRY(out.nonce, reader.read_array_of_bytes<32>(field::chip_nonce));
-  DAYMARK_TRY(const ByteView receipt, reader.read_bytes(1, receipt_size_max));
-  out.receipt.assign(receipt.begin(), receipt.end());
+  DAYMARK_TRY(out.receipt, cbor::read_owned(reader, 1, receipt_size_max));
   return out;
 }
 
@@ -55,7 +51,7 @@ bool is_in_bounds(const Mesh& mesh) {
     return !entry.receipt.empty() && entry.receipt.size() <= receipt_size_max;
   });
   return receipts && mesh.entries.size() <= mesh_peers_max && mesh.time.value >= 0 &&
-         std::cmp_less_equal(mesh.time.value, mesh_time_max) &&
+         std::cmp_less_equal(mesh.time.value, cbor::unix_millis_max) &&
          within(mesh.place.latitude, mesh_latitude_max) &&
          within(mesh.place.longitude, mesh_longitude_max);
 }
@@ -93,13 +89,8 @@ Result<Mesh> parse_mesh(ByteView payload) {
   DAYMARK_TRY(out.beacon.bytes, reader.read_array_of_bytes<32>(field::beacon_key));
   DAYMARK_TRY(out.place.latitude, read_coordinate(reader, mesh_latitude_max));
   DAYMARK_TRY(out.place.longitude, read_coordinate(reader, mesh_longitude_max));
-  DAYMARK_TRY(const std::uint64_t time, reader.read_unsigned_up_to(mesh_time_max));
-  out.time = UnixMillis{static_cast<std::int64_t>(time)};
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(mesh_peers_max));
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(MeshEntry entry, read_entry(reader));
-    out.entries.push_back(std::move(entry));
-  }
+  DAYMARK_TRY(out.time, cbor::read_unix_millis(reader));
+  DAYMARK_TRY(out.entries, cbor::read_list(reader, mesh_peers_max, read_entry));
   DAYMARK_CHECK(reader.expect_end());
   DAYMARK_CHECK(check_peers(out));
   return out;

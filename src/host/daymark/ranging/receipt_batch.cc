@@ -3,7 +3,7 @@
 #include <set>
 
 #include "daymark/cbor/cose.h"
-#include "daymark/cbor/writer.h"
+#include "daymark/cbor/items.h"
 #include "daymark/ranging/errors.h"
 #include "daymark/tlog/tree.h"
 
@@ -17,16 +17,12 @@ constexpr std::uint64_t receipt_version = 1;
 
 using Encoded = std::vector<Byte>;
 
-Encoded to_vector(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
 Result<std::vector<Encoded>> encode_all(std::span<const ReceiptLeaf> leaves) {
   std::vector<Encoded> out;
   ByteArray<receipt_leaf_size_max> space{};
   for (const ReceiptLeaf& leaf : leaves) {
     DAYMARK_TRY(const ByteView encoded, write_receipt_leaf(leaf, space));
-    out.push_back(to_vector(encoded));
+    out.push_back(cbor::owned(encoded));
   }
   return out;
 }
@@ -37,7 +33,7 @@ Result<Encoded> sign_root(const BatchRoot& root, const crypto::SecretKey& beacon
   DAYMARK_TRY(const ByteView payload, write_batch_root(root, payload_space));
   DAYMARK_TRY(const ByteView message,
               cbor::make_sign1(payload, receipt_root_purpose, beacon, space));
-  return to_vector(message);
+  return cbor::owned(message);
 }
 
 Encoded join(std::span<const Digest> path) {
@@ -108,7 +104,7 @@ Result<std::vector<Encoded>> sign_batch(std::span<const ReceiptLeaf> leaves,
     const Encoded joined = join(path);
     DAYMARK_TRY(const ByteView receipt,
                 write_receipt({encoded[i], LeafIndex{i}, joined, root}, space));
-    out.push_back(to_vector(receipt));
+    out.push_back(cbor::owned(receipt));
   }
   return out;
 }

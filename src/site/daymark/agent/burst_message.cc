@@ -2,8 +2,7 @@
 
 #include <limits>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/governor/errors.h"
 
 namespace daymark::agent {
@@ -45,8 +44,7 @@ Result<BurstRequest> read_begin(Reader& in) {
   BurstBegin out;
   DAYMARK_CHECK(in.enter_array_of(begin_items));
   DAYMARK_TRY(out.route.beacon, in.read_unsigned_up_to(0xFF));
-  DAYMARK_TRY(const std::string_view address, in.read_text(burst_address_max));
-  out.route.address = address;
+  DAYMARK_TRY(out.route.address, in.read_text(burst_address_max));
   DAYMARK_TRY(out.patience.each, read_span(in));
   DAYMARK_TRY(const std::uint64_t tries, read_count(in, burst_tries_max));
   out.patience.tries = static_cast<unsigned>(tries);
@@ -138,7 +136,7 @@ std::vector<Byte> print_burst_state(const BurstState& state) {
 std::vector<Byte> print_burst_refusal(Error error) {
   ByteArray<64> space{};
   const auto written = governor::write_refusal(error, space);
-  return written ? std::vector<Byte>(written->begin(), written->end()) : std::vector<Byte>();
+  return written ? cbor::owned(*written) : std::vector<Byte>();
 }
 
 Result<std::uint32_t> parse_burst_number(ByteView response) {
@@ -153,8 +151,7 @@ Result<BurstState> parse_burst_state(ByteView response) {
   DAYMARK_TRY(const cbor::Type type, in.peek());
   BurstState out;
   if (type == cbor::Type::bytes) {
-    DAYMARK_TRY(const ByteView receipt, in.read_bytes(1, ranging::receipt_size_max));
-    out.emplace(receipt.begin(), receipt.end());
+    DAYMARK_TRY(out, cbor::read_owned(in, 1, ranging::receipt_size_max));
   } else {
     DAYMARK_CHECK(in.read_null());
   }

@@ -1,7 +1,6 @@
 #include "daymark/tpm/exchange.h"
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/governor/errors.h"
 #include "daymark/tpm/errors.h"
@@ -17,10 +16,6 @@ using Bytes = std::vector<Byte>;
 constexpr std::size_t answer_max = 6144;
 constexpr std::size_t nonce_min = 8;
 constexpr std::size_t nonce_max = 64;
-
-Bytes own_copy(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
 
 /// Returns the operation of a version 1 request, or nothing if it has another form.
 std::optional<std::uint64_t> peek_op(Reader& in) {
@@ -38,11 +33,10 @@ Result<TpmRequest> read_arguments(TpmOp op, Reader& in) {
     DAYMARK_CHECK(in.enter_array_of(2));
     DAYMARK_TRY(const ByteView blob, in.read_bytes(1, evidence::credential_blob_max));
     DAYMARK_TRY(const ByteView seed, in.read_bytes(1, evidence::credential_seed_max));
-    out.credential = {own_copy(blob), own_copy(seed)};
+    out.credential = {cbor::owned(blob), cbor::owned(seed)};
   }
   if (op == TpmOp::attest) {
-    DAYMARK_TRY(const ByteView nonce, in.read_bytes(nonce_min, nonce_max));
-    out.nonce = own_copy(nonce);
+    DAYMARK_TRY(out.nonce, cbor::read_owned(in, nonce_min, nonce_max));
   }
   if (op == TpmOp::reseal) {
     DAYMARK_TRY(const std::uint64_t kind, in.read_unsigned_up_to(1));
@@ -64,7 +58,7 @@ Bytes success(ByteView result) {
 Bytes refusal(Error error) {
   ByteArray<64> space{};
   const auto written = governor::write_refusal(error, space);
-  return written ? own_copy(*written) : Bytes();
+  return written ? cbor::owned(*written) : Bytes();
 }
 
 Outcome<Bytes> answer_reseal(bool spare, Port& port) {
@@ -81,7 +75,7 @@ Outcome<Bytes> answer_request(const TpmRequest& request, Port& port, const Attes
     }
     case TpmOp::activate: {
       DAYMARK_TRY(const Digest secret, port.activate(request.credential));
-      return own_copy(secret);
+      return cbor::owned(secret);
     }
     case TpmOp::reseal: return answer_reseal(request.spare, port);
     case TpmOp::attest: break;
@@ -98,7 +92,7 @@ Outcome<Bytes> ask(const governor::Transport& transport, const TpmRequest& reque
   DAYMARK_CHECK(governor::read_response(in));
   DAYMARK_TRY(const ByteView result, in.read_bytes(1, answer_max));
   DAYMARK_CHECK(in.expect_end());
-  return own_copy(result);
+  return cbor::owned(result);
 }
 
 /// An older governor, which does not know this request, refuses it as the core does.
@@ -167,7 +161,7 @@ Outcome<evidence::TpmIdentity> ask_identity(const governor::Transport& transport
 }
 
 Outcome<evidence::TpmAttested> ask_attested(const governor::Transport& transport, ByteView nonce) {
-  DAYMARK_TRY(const Bytes answer, ask(transport, {TpmOp::attest, {}, own_copy(nonce)}));
+  DAYMARK_TRY(const Bytes answer, ask(transport, {TpmOp::attest, {}, cbor::owned(nonce)}));
   return about(evidence::parse_tpm_attested(answer), "TPM attestation");
 }
 

@@ -1,7 +1,6 @@
 #include "daymark/tpm/sealed_file.h"
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/tpm/errors.h"
 
 namespace daymark::tpm {
@@ -38,19 +37,15 @@ Result<SealedFile> read_sealed(cbor::Reader& in) {
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
   const bool first = version == first_version && items == 5;
   if (!first && (version != second_version || items != 7)) return fail(errc::tpm_sealed_malformed);
-  DAYMARK_TRY(const std::uint64_t pcrs, in.read_unsigned_up_to(0xFFFFFF));
-  DAYMARK_TRY(const ByteView shown, in.read_bytes(1, part_max));
-  DAYMARK_TRY(const ByteView hidden, in.read_bytes(1, part_max));
-  DAYMARK_TRY(const std::uint64_t index, in.read_unsigned_up_to(UINT32_MAX));
+  DAYMARK_TRY(out.key.pcrs, cbor::read_as<evidence::PcrMask>(in, 0xFFFFFF));
+  DAYMARK_TRY(out.key.public_area, cbor::read_owned(in, 1, part_max));
+  DAYMARK_TRY(out.key.private_area, cbor::read_owned(in, 1, part_max));
+  DAYMARK_TRY(out.index, cbor::read_as<std::uint32_t>(in, UINT32_MAX));
   if (!first) {
     DAYMARK_TRY(out.attestation, read_template(in));
     DAYMARK_TRY(out.key.grace, read_grace(in));
   }
   DAYMARK_CHECK(in.expect_end());
-  out.key.pcrs = static_cast<evidence::PcrMask>(pcrs);
-  out.key.public_area.assign(shown.begin(), shown.end());
-  out.key.private_area.assign(hidden.begin(), hidden.end());
-  out.index = static_cast<std::uint32_t>(index);
   // Each content has only one valid encoding, so version 1 must be used if it fits.
   return first || !fits_first_version(out) ? Result<SealedFile>(std::move(out))
                                            : fail(errc::tpm_sealed_malformed);

@@ -4,8 +4,7 @@
 #include <array>
 
 #include "daymark/bundle/errors.h"
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/order/order.h"
 #include "daymark/tlog/proof.h"
@@ -122,14 +121,11 @@ Result<governor::OrderParts> parse_order_part(ByteView content) {
   cbor::Reader reader(content);
   DAYMARK_CHECK(reader.enter_array_of(4));
   governor::OrderParts out;
-  DAYMARK_TRY(const ByteView envelope, reader.read_bytes(1, order::order_size_max));
-  DAYMARK_TRY(const std::string_view proof, reader.read_text(tlog::proof_size_max));
+  DAYMARK_TRY(out.envelope, cbor::read_owned(reader, 1, order::order_size_max));
+  DAYMARK_TRY(out.proof, reader.read_text(tlog::proof_size_max));
   DAYMARK_TRY(out.salt, reader.read_array_of_bytes<32>());
-  DAYMARK_TRY(const ByteView inner, reader.read_bytes(0, order::content_size_max));
+  DAYMARK_TRY(out.content, cbor::read_owned(reader, 0, order::content_size_max));
   DAYMARK_CHECK(reader.expect_end());
-  out.envelope.assign(envelope.begin(), envelope.end());
-  out.proof = proof;
-  out.content.assign(inner.begin(), inner.end());
   return out;
 }
 

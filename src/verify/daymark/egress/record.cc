@@ -4,8 +4,7 @@
 
 #include <arpa/inet.h>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_form_internal.h"
@@ -14,7 +13,7 @@ namespace daymark::egress {
 
 namespace {
 
-constexpr std::string_view magic = "daymark-egress-record-v1";
+constexpr cbor::FileFormat record_format{"daymark-egress-record-v1", 2, errc::egress_record};
 constexpr std::string_view purpose = "daymark egress record v1";
 
 std::uint64_t saturating_add(std::uint64_t a, std::uint64_t b) {
@@ -25,8 +24,7 @@ std::uint64_t saturating_add(std::uint64_t a, std::uint64_t b) {
 /// Extracts the COSE_Sign1 message from a record file.
 Result<ByteView> message_in(ByteView file) {
   cbor::Reader in(file);
-  const bool named = in.enter_array_of(2) && in.read_text(magic.size()) == magic;
-  if (!named) return fail(errc::egress_record);
+  DAYMARK_CHECK(record_format.enter(in));
   DAYMARK_TRY(const ByteView out, in.read_bytes(1, record_size_max));
   DAYMARK_CHECK(in.expect_end());
   return out;
@@ -78,15 +76,13 @@ Outcome<std::vector<Byte>> sign_record(const Record& record, crypto::Signer& sig
   const std::vector<Byte> payload = internal::write_payload(record, signer.public_key());
   DAYMARK_TRY(const std::vector<Byte> message, cbor::sign1(payload, purpose, signer));
   return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(2);
-    out.put_text(magic);
+    record_format.open(out);
     out.put_bytes(message);
   });
 }
 
 bool is_record_file(ByteView file) {
-  cbor::Reader in(file);
-  return in.enter_array_of(2) && in.read_text(magic.size()) == magic;
+  return record_format.matches(file);
 }
 
 }  // namespace daymark::egress

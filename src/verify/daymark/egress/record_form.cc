@@ -1,5 +1,5 @@
 #include "daymark/base/error_table.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/egress/errors.h"
 #include "daymark/egress/record_form_internal.h"
@@ -102,8 +102,7 @@ class RecordReader {
     DAYMARK_TRY(out.key.bytes, in_.read_array_of_bytes<sizeof out.key.bytes>());
     DAYMARK_TRY(record.host, read_name(host_size_max));
     DAYMARK_TRY(record.group, read_name(unit_size_max));
-    DAYMARK_TRY(const std::uint64_t asked, in_.read_unsigned_up_to(cbor::millis_max));
-    record.asked = {static_cast<std::int64_t>(asked)};
+    DAYMARK_TRY(record.asked.value, cbor::read_as<std::int64_t>(in_, cbor::millis_max));
     DAYMARK_CHECK(read_periods(record.periods));
     for (Sum* const sum : {&record.loopback, &record.unheld, &record.small})
       DAYMARK_CHECK(cbor::read_layout(in_, sum_layout, *sum));
@@ -238,9 +237,7 @@ void put_record(cbor::Writer& out, const Record& record, const crypto::PublicKey
   out.open_array(record.unseen.size());
   for (const Errc code : record.unseen)
     out.put_unsigned(static_cast<std::uint16_t>(code));
-  out.open_array(record.flows.size());
-  for (const Flow& flow : record.flows)
-    put_flow(out, flow);
+  cbor::put_list(out, record.flows, put_flow);
 }
 
 }  // namespace

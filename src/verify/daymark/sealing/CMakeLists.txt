@@ -1,5 +1,5 @@
 daymark_library(sealing
-  SOURCES form.cc judge.cc opening.cc owner_key.cc content.cc policy.cc release.cc release_log.cc request.cc
+  SOURCES judge.cc opening.cc owner_key.cc content.cc policy.cc release.cc release_log.cc request.cc
     sealed_data.cc
     encrypt.cc log_audit.cc policy_file.cc release_service.cc sealed_file.cc staged_output.cc
   TESTS content_test.cc judge_test.cc owner_files_test.cc policy_test.cc release_log_test.cc sealed_data_test.cc sealing_testing.cc

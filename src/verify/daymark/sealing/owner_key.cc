@@ -1,20 +1,19 @@
 #include "daymark/sealing/owner_key.h"
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/sealing/errors.h"
-#include "daymark/sealing/form_internal.h"
 
 namespace daymark::sealing {
 
 namespace {
 
-constexpr internal::FileForm owner_key_form{"daymark-sealing-key-v1", 4};
+constexpr cbor::FileFormat owner_key_form{"daymark-sealing-key-v1", 4, errc::sealing_form};
 
 }  // namespace
 
 std::vector<Byte> print_owner_key(const OwnerKey& key) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, owner_key_form);
+    owner_key_form.open(out);
     out.put_bytes(key.header);
     out.put_bytes(key.data);
     out.put_bytes(key.sign.seed);
@@ -23,7 +22,7 @@ std::vector<Byte> print_owner_key(const OwnerKey& key) {
 
 Result<OwnerKey> parse_owner_key(ByteView file) {
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, owner_key_form));
+  DAYMARK_CHECK(owner_key_form.enter(in));
   OwnerKey out;
   DAYMARK_TRY(const ByteView header, in.read_bytes(1, header_size_max));
   out.header.assign(header.begin(), header.end());
@@ -37,7 +36,7 @@ Result<OwnerKey> parse_owner_key(ByteView file) {
 }
 
 bool is_owner_key_file(ByteView file) {
-  return internal::begins_as(file, owner_key_form);
+  return owner_key_form.matches(file);
 }
 
 }  // namespace daymark::sealing

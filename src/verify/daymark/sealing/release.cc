@@ -1,18 +1,15 @@
 #include "daymark/sealing/release.h"
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/sealing/errors.h"
-#include "daymark/sealing/form_internal.h"
 
 namespace daymark::sealing {
 
 namespace {
 
-constexpr internal::FileForm grant_form{"daymark-grant-v1", 5};
+constexpr cbor::FileFormat grant_form{"daymark-grant-v1", 5, errc::sealing_form};
 constexpr std::string_view release_purpose = "daymark release v1";
 constexpr std::size_t release_items = 9;
-/// 9999-12-31T23:59:59.999Z, the latest time that RFC 3339 can express.
-constexpr std::uint64_t release_time_most = 253'402'300'799'999;
 constexpr std::uint64_t errc_most = 0xFFFF;
 constexpr std::size_t record_size_max = 1024;
 constexpr std::size_t box_size_max = 256;
@@ -29,26 +26,19 @@ void put_outcome(cbor::Writer& out, const Release& release) {
   out.put_text(release.clause);
 }
 
-Result<UnixMillis> read_time(cbor::Reader& in) {
-  DAYMARK_TRY(const std::uint64_t value, in.read_unsigned_up_to(release_time_most));
-  return UnixMillis{static_cast<std::int64_t>(value)};
-}
-
 Result<void> read_outcome(cbor::Reader& in, Release& out) {
   DAYMARK_TRY(const std::size_t items, in.enter_array(3));
   if (items == 3) {
     Released released;
     DAYMARK_TRY(released.key.bytes, in.read_array_of_bytes<32>());
-    DAYMARK_TRY(released.ends, read_time(in));
+    DAYMARK_TRY(released.ends, cbor::read_unix_millis(in));
     DAYMARK_TRY(released.box, in.read_array_of_bytes<sizeof(Digest)>());
     out.released = released;
     return ok();
   }
   if (items != 2) return fail(errc::sealing_form);
-  DAYMARK_TRY(const std::uint64_t code, in.read_unsigned_up_to(errc_most));
-  out.refusal = static_cast<Errc>(code);
-  DAYMARK_TRY(const std::string_view clause, in.read_text(clause_size_max));
-  out.clause = clause;
+  DAYMARK_TRY(out.refusal, cbor::read_as<Errc>(in, errc_most));
+  DAYMARK_TRY(out.clause, in.read_text(clause_size_max));
   return ok();
 }
 
@@ -60,17 +50,13 @@ Result<Release> read_release(ByteView payload) {
   Release out;
   DAYMARK_TRY(out.number, in.read_unsigned());
   DAYMARK_TRY(out.before, in.read_array_of_bytes<sizeof(Digest)>());
-  DAYMARK_TRY(out.time, read_time(in));
+  DAYMARK_TRY(out.time, cbor::read_unix_millis(in));
   for (Digest* const hash : {&out.sealed, &out.policy, &out.request, &out.chip.bytes}) {
     DAYMARK_TRY(*hash, in.read_array_of_bytes<sizeof(Digest)>());
   }
   DAYMARK_CHECK(read_outcome(in, out));
   DAYMARK_CHECK(in.expect_end());
   return out;
-}
-
-std::vector<Byte> copy_of(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
 }
 
 }  // namespace
@@ -104,7 +90,7 @@ Digest digest_of_box(const crypto::Sealed& sealed) {
 
 std::vector<Byte> print_grant(const Grant& grant) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, grant_form);
+    grant_form.open(out);
     out.put_bytes(grant.record);
     out.put_text(grant.policy);
     out.put_bytes(grant.sealed.box);
@@ -114,21 +100,19 @@ std::vector<Byte> print_grant(const Grant& grant) {
 
 Result<Grant> parse_grant(ByteView file) {
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, grant_form));
+  DAYMARK_CHECK(grant_form.enter(in));
   Grant out;
-  DAYMARK_TRY(const ByteView record, in.read_bytes(1, record_size_max));
-  DAYMARK_TRY(const std::string_view policy, in.read_text(policy_size_max));
+  DAYMARK_TRY(out.record, cbor::read_owned(in, 1, record_size_max));
+  DAYMARK_TRY(out.policy, in.read_text(policy_size_max));
   DAYMARK_TRY(const ByteView box, in.read_bytes(1, box_size_max));
   DAYMARK_TRY(const ByteView key, in.read_bytes(1, box_size_max));
   DAYMARK_CHECK(in.expect_end());
-  out.record = copy_of(record);
-  out.policy = policy;
-  out.sealed = {copy_of(box), {copy_of(key)}};
+  out.sealed = {cbor::owned(box), {cbor::owned(key)}};
   return out;
 }
 
 bool is_grant_file(ByteView file) {
-  return internal::begins_as(file, grant_form);
+  return grant_form.matches(file);
 }
 
 Outcome<Release> verify_grant(const Grant& grant, const FoundHeader& sealed) {

@@ -5,15 +5,14 @@
 #include <fmt/format.h>
 
 #include "daymark/base/error_table.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/sealing/errors.h"
-#include "daymark/sealing/form_internal.h"
 
 namespace daymark::sealing {
 
 namespace {
 
-constexpr internal::FileForm log_form{"daymark-releases-v1", 2};
+constexpr cbor::FileFormat log_form{"daymark-releases-v1", 2, errc::sealing_form};
 constexpr std::size_t entry_items = 3;
 
 /// Reads the next entry and verifies its signature and its position in the chain.
@@ -97,7 +96,7 @@ bool ReleaseLog::has_released(const crypto::ExchangePublicKey& key) const {
 
 std::vector<Byte> begin_log(ByteView header) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, log_form);
+    log_form.open(out);
     out.put_bytes(header);
   });
 }
@@ -105,7 +104,7 @@ std::vector<Byte> begin_log(ByteView header) {
 Outcome<ReleaseLog> read_log(ByteView file) {
   cbor::Reader in(file);
   ReleaseLog out;
-  DAYMARK_CHECK(internal::enter_file(in, log_form));
+  DAYMARK_CHECK(log_form.enter(in));
   DAYMARK_TRY(const ByteView header, in.read_bytes(1, header_size_max));
   DAYMARK_TRY(out.sealed, parse_header(header));
   while (!in.at_end()) {
@@ -117,7 +116,7 @@ Outcome<ReleaseLog> read_log(ByteView file) {
 }
 
 bool is_release_log(ByteView file) {
-  return internal::begins_as(file, log_form);
+  return log_form.matches(file);
 }
 
 Outcome<void> extend_log(ReleaseLog& log, ByteView entry) {

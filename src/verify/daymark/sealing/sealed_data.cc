@@ -4,16 +4,15 @@
 
 #include <fmt/format.h>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/crypto/sodium_internal.h"
 #include "daymark/sealing/errors.h"
-#include "daymark/sealing/form_internal.h"
 
 namespace daymark::sealing {
 
 namespace {
 
-constexpr internal::FileForm sealed_form{"daymark-sealed-v1", 4};
+constexpr cbor::FileFormat sealed_form{"daymark-sealed-v1", 4, errc::sealing_form};
 
 static_assert(sizeof(DataKey) == crypto_secretstream_xchacha20poly1305_KEYBYTES);
 static_assert(sizeof(StreamStart) == crypto_secretstream_xchacha20poly1305_HEADERBYTES);
@@ -23,7 +22,7 @@ static_assert(chunk_size == chunk_content + crypto_secretstream_xchacha20poly130
 
 std::vector<Byte> print_header(const SealedHeader& header) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, sealed_form);
+    sealed_form.open(out);
     out.put_bytes(header.owner.bytes);
     out.put_text(header.policy);
     out.put_bytes(header.start);
@@ -32,11 +31,10 @@ std::vector<Byte> print_header(const SealedHeader& header) {
 
 Result<FoundHeader> parse_header(ByteView beginning) {
   cbor::Reader in(beginning);
-  DAYMARK_CHECK(internal::enter_file(in, sealed_form));
+  DAYMARK_CHECK(sealed_form.enter(in));
   FoundHeader out;
   DAYMARK_TRY(out.header.owner.bytes, in.read_array_of_bytes<32>());
-  DAYMARK_TRY(const std::string_view policy, in.read_text(policy_size_max));
-  out.header.policy = policy;
+  DAYMARK_TRY(out.header.policy, in.read_text(policy_size_max));
   DAYMARK_TRY(out.header.start, in.read_array_of_bytes<sizeof(StreamStart)>());
   out.size = in.offset();
   out.id = crypto::sha256(beginning.first(out.size));
@@ -44,7 +42,7 @@ Result<FoundHeader> parse_header(ByteView beginning) {
 }
 
 bool is_sealed_file(ByteView file) {
-  return internal::begins_as(file, sealed_form);
+  return sealed_form.matches(file);
 }
 
 struct StreamSealer::State {

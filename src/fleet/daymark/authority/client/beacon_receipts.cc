@@ -5,9 +5,9 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/client/chip_list.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/cbor/items.h"
 #include "daymark/ranging/receipt.h"
 
 namespace daymark::client {
@@ -16,7 +16,7 @@ namespace {
 
 Result<ReceiptList> read_receipt_list(cbor::Reader& reader) {
   constexpr std::size_t receipts_max = 4096;
-  return authority::read_byte_strings(reader, receipts_max, ranging::receipt_size_max);
+  return cbor::read_byte_strings(reader, receipts_max, ranging::receipt_size_max);
 }
 
 }  // namespace

@@ -9,7 +9,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/log.h"
 #include "daymark/bundle/builder.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::client {
@@ -112,13 +112,7 @@ class BundleCollector {
   [[nodiscard]] Outcome<Documents> fetch_documents(const char* list) const {
     DAYMARK_TRY(const std::string body, server_.get(route_ + list));
     cbor::Reader reader(bytes_of(body));
-    DAYMARK_TRY(const std::size_t count, about(reader.enter_array(body.size()), list));
-    Documents out;
-    for (std::size_t i = 0; i < count; ++i) {
-      DAYMARK_TRY(const ByteView item, about(reader.read_bytes(1, 4096), list));
-      out.emplace_back(item.begin(), item.end());
-    }
-    return out;
+    return about(cbor::read_byte_strings(reader, body.size(), 4096), list);
   }
 
   const authority::AuthorityClient& server_;

@@ -7,13 +7,13 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/client/chip_lookup.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
+#include "daymark/cbor/items.h"
 
 namespace daymark::client {
 
@@ -150,7 +150,7 @@ Outcome<void> EnrolledChips::fetch_page() {
     return fetch_page_of_older_release();
   if (!body) return std::unexpected(body.error());
   cbor::Reader reader(bytes_of(*body));
-  DAYMARK_CHECK(about(authority::read_list(reader, body->size(), read_chip_id, page_), "/slots"));
+  DAYMARK_TRY(page_, about(cbor::read_list(reader, body->size(), read_chip_id), "/slots"));
   return about(reader.expect_end(), "/slots");
 }
 

@@ -6,7 +6,6 @@
 #include <fmt/format.h>
 
 #include "daymark/authority/protocol/answers.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/protocol/grants.h"
 #include "daymark/authority/protocol/renewal_group.h"
@@ -14,9 +13,8 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/base/mutex.h"
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/http_client.h"
 #include "daymark/net/http/http_connection.h"
@@ -40,13 +38,11 @@ template <class Item>
 Result<std::vector<Item>> parse_items(ByteView body, Result<Item> (*parse)(ByteView)) {
   constexpr std::size_t item_max = 16UL << 10U;
   cbor::Reader reader(body);
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(waiting_chips_max));
-  std::vector<Item> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView encoded, reader.read_bytes(1, item_max));
-    DAYMARK_TRY(Item item, parse(encoded));
-    out.push_back(std::move(item));
-  }
+  const auto read = [&](cbor::Reader& in) -> Result<Item> {
+    DAYMARK_TRY(const ByteView encoded, in.read_bytes(1, item_max));
+    return parse(encoded);
+  };
+  DAYMARK_TRY(std::vector<Item> out, cbor::read_list(reader, waiting_chips_max, read));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }
@@ -286,7 +282,8 @@ Outcome<std::string> AuthorityClient::post_attestation(ByteView attestation) con
 
 Outcome<void> AuthorityClient::post_ranging(const ChipId& chip,
                                             const std::vector<std::vector<Byte>>& receipts) const {
-  DAYMARK_CHECK(post("/ranging/" + to_hex(chip.view()), print_byte_strings(receipts), cbor_type));
+  DAYMARK_CHECK(
+      post("/ranging/" + to_hex(chip.view()), cbor::print_byte_strings(receipts), cbor_type));
   return {};
 }
 
@@ -320,7 +317,7 @@ Outcome<std::vector<Outcome<bool>>> AuthorityClient::post_admissions(
     std::span<const Admission> admissions) const {
   std::vector<std::vector<Byte>> messages;
   std::ranges::transform(admissions, std::back_inserter(messages), print_admission);
-  const auto body = post("/admissions/group", print_byte_strings(messages), cbor_type,
+  const auto body = post("/admissions/group", cbor::print_byte_strings(messages), cbor_type,
                          {.answer_timeout = minutes(2)});
   std::vector<Outcome<bool>> out;
   // An authority of an earlier release takes one at a time.

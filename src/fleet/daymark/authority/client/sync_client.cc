@@ -2,10 +2,10 @@
 
 #include <charconv>
 
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/log.h"
 #include "daymark/cbor/errors.h"
+#include "daymark/cbor/items.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/retry.h"
 
@@ -121,7 +121,7 @@ Outcome<std::string> Client::post_attestation(ByteView attestation) const {
 Outcome<void> Client::post_ranging(const ChipId& chip,
                                    const std::vector<std::vector<Byte>>& receipts) const {
   if (const MutexLock lock(mutex_); enter_round()) {
-    return outcome_of(mailbox_.post_ranging(chip, print_byte_strings(receipts)));
+    return outcome_of(mailbox_.post_ranging(chip, cbor::print_byte_strings(receipts)));
   }
   return authority_.post_ranging(chip, receipts);
 }

@@ -3,9 +3,8 @@
 #include <algorithm>
 
 #include "daymark/authority/protocol/errors.h"
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/carried.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/content_writer.h"
@@ -22,10 +21,6 @@ constexpr std::size_t label_size_max = 64;
 constexpr std::size_t statement_size_max = 1024;
 /// Parties need not sign on the same day.
 constexpr Millis admission_lasts = days(7);
-
-std::vector<Byte> owned_copy(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
 
 struct ChipAnswer {
   Digest nonce{};
@@ -148,19 +143,16 @@ Result<Admission> parse_admission(ByteView encoded) {
   DAYMARK_TRY(out.chip.bytes, reader.read_array_of_bytes<32>());
   DAYMARK_TRY(out.model, reader.read_text(label_size_max));
   DAYMARK_TRY(out.serial, reader.read_text(label_size_max));
-  DAYMARK_TRY(const ByteView answer, reader.read_bytes(1, statement_size_max));
-  DAYMARK_TRY(const ByteView voucher, reader.read_bytes(0, statement_size_max));
-  DAYMARK_TRY(const ByteView file, reader.read_bytes(0, order::order_file_size_max));
+  DAYMARK_TRY(out.answer, cbor::read_owned(reader, 1, statement_size_max));
+  DAYMARK_TRY(out.voucher, cbor::read_owned(reader, 0, statement_size_max));
+  DAYMARK_TRY(out.order_file, cbor::read_owned(reader, 0, order::order_file_size_max));
   if (items == 7) {
     DAYMARK_TRY(const ByteView carried, reader.read_bytes(1, order::content_size_max));
     order::CarriedList list;
     DAYMARK_CHECK(order::parse_carried_into(carried, list));
-    out.carried = owned_copy(carried);
+    out.carried = cbor::owned(carried);
   }
   DAYMARK_CHECK(reader.expect_end());
-  out.answer = owned_copy(answer);
-  out.voucher = owned_copy(voucher);
-  out.order_file = owned_copy(file);
   return out;
 }
 

@@ -1,10 +1,8 @@
 #include "daymark/authority/protocol/answers.h"
 
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/finding.h"
 #include "daymark/order/leaf.h"
@@ -15,10 +13,7 @@ namespace daymark::authority {
 namespace {
 
 Result<std::optional<FeedPosition>> read_position(cbor::Reader& reader) {
-  if (reader.next_is_null()) {
-    DAYMARK_CHECK(reader.read_null());
-    return std::optional<FeedPosition>{};
-  }
+  if (cbor::skip_null(reader)) return std::optional<FeedPosition>{};
   DAYMARK_CHECK(reader.enter_array_of(2));
   FeedPosition out;
   DAYMARK_TRY(out.fleet_seq, reader.read_unsigned());
@@ -31,13 +26,10 @@ Result<std::optional<FeedPosition>> read_position(cbor::Reader& reader) {
 Result<governor::OrderParts> read_order_parts(cbor::Reader& reader) {
   DAYMARK_CHECK(reader.enter_array_of(4));
   governor::OrderParts out;
-  DAYMARK_TRY(const ByteView envelope, reader.read_bytes(1, order::order_size_max));
-  DAYMARK_TRY(const std::string_view proof, reader.read_text(tlog::proof_size_max));
+  DAYMARK_TRY(out.envelope, cbor::read_owned(reader, 1, order::order_size_max));
+  DAYMARK_TRY(out.proof, reader.read_text(tlog::proof_size_max));
   DAYMARK_TRY(out.salt, reader.read_array_of_bytes<32>());
-  DAYMARK_TRY(const ByteView content, reader.read_bytes(0, order::content_size_max));
-  out.envelope.assign(envelope.begin(), envelope.end());
-  out.proof = proof;
-  out.content.assign(content.begin(), content.end());
+  DAYMARK_TRY(out.content, cbor::read_owned(reader, 0, order::content_size_max));
   return out;
 }
 
@@ -59,9 +51,8 @@ Result<governor::OrderParts> parse_message_answer(ByteView body) {
 Result<Handover> parse_handover(ByteView body) {
   cbor::Reader reader(body);
   DAYMARK_CHECK(reader.enter_array_of(2));
-  DAYMARK_TRY(const ByteView charter, reader.read_bytes(1, order::charter_size_max));
   Handover out;
-  out.charter.assign(charter.begin(), charter.end());
+  DAYMARK_TRY(out.charter, cbor::read_owned(reader, 1, order::charter_size_max));
   DAYMARK_TRY(out.transfer, read_order_parts(reader));
   DAYMARK_CHECK(reader.expect_end());
   return out;
@@ -102,7 +93,7 @@ Result<FeedAnswer> parse_feed_answer(ByteView body) {
   cbor::Reader reader(body);
   DAYMARK_CHECK(reader.enter_array_of(2));
   FeedAnswer out;
-  DAYMARK_CHECK(read_list(reader, feed_max, read_order_parts, out.orders));
+  DAYMARK_TRY(out.orders, cbor::read_list(reader, feed_max, read_order_parts));
   DAYMARK_TRY(out.next, read_position(reader));
   DAYMARK_CHECK(reader.expect_end());
   return out;
@@ -113,14 +104,9 @@ Result<governor::LeafParts> parse_leaf_answer(ByteView body) {
   DAYMARK_CHECK(reader.enter_array_of(4));
   governor::LeafParts out;
   DAYMARK_TRY(out.batch, read_order_parts(reader));
-  DAYMARK_TRY(const ByteView leaf, reader.read_bytes(1, order::leaf_size_max));
-  out.leaf.assign(leaf.begin(), leaf.end());
+  DAYMARK_TRY(out.leaf, cbor::read_owned(reader, 1, order::leaf_size_max));
   DAYMARK_TRY(out.index.value, reader.read_unsigned());
-  DAYMARK_TRY(const std::size_t nodes, reader.enter_array(tlog::path_max));
-  for (std::size_t i = 0; i < nodes; ++i) {
-    DAYMARK_TRY(const Digest node, reader.read_array_of_bytes<32>());
-    out.path.push_back(node);
-  }
+  DAYMARK_TRY(out.path, cbor::read_list(reader, tlog::path_max, cbor::read_hash));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }
@@ -129,8 +115,7 @@ Result<DraftedBatch> parse_batch_answer(ByteView body) {
   cbor::Reader reader(body);
   DAYMARK_CHECK(reader.enter_array_of(3));
   DraftedBatch out;
-  DAYMARK_TRY(const ByteView file, reader.read_bytes(1, order::order_file_size_max));
-  out.order_file.assign(file.begin(), file.end());
+  DAYMARK_TRY(out.order_file, cbor::read_owned(reader, 1, order::order_file_size_max));
   DAYMARK_TRY(out.content.root, reader.read_array_of_bytes<32>());
   DAYMARK_TRY(out.content.leaves, reader.read_unsigned());
   DAYMARK_CHECK(reader.expect_end());
@@ -142,9 +127,7 @@ Result<LeavesAnswer> parse_leaves_answer(ByteView body) {
   DAYMARK_CHECK(reader.enter_array_of(2));
   LeavesAnswer out;
   DAYMARK_TRY(out.leaves, read_leaf_list(reader));
-  if (reader.next_is_null()) {
-    DAYMARK_CHECK(reader.read_null());
-  } else {
+  if (!cbor::skip_null(reader)) {
     DAYMARK_TRY(out.next, reader.read_unsigned());
   }
   DAYMARK_CHECK(reader.expect_end());

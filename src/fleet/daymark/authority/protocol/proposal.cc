@@ -2,8 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/errors.h"
@@ -82,9 +81,7 @@ std::vector<Byte> print_proposal_list(const ProposalList& list) {
       writer.put_bytes(proposal.order_file);
       writer.put_text(proposal.overtaken);
     }
-    writer.open_array(list.declines.size());
-    for (const std::vector<Byte>& decline : list.declines)
-      writer.put_bytes(decline);
+    cbor::put_byte_strings(writer, list.declines);
     writer.put_integer(list.amendment_at.value);
   });
 }
@@ -101,13 +98,8 @@ Result<ProposalList> parse_proposal_list(ByteView encoded) {
     DAYMARK_TRY(const std::string_view overtaken, reader.read_text(overtaken_size_max));
     out.proposals.push_back({{file.begin(), file.end()}, std::string(overtaken)});
   }
-  DAYMARK_TRY(const std::size_t declines, reader.enter_array(declines_max));
-  for (std::size_t i = 0; i < declines; ++i) {
-    DAYMARK_TRY(const ByteView decline, reader.read_bytes(1, decline_size_max));
-    out.declines.emplace_back(decline.begin(), decline.end());
-  }
-  DAYMARK_TRY(const std::uint64_t amendment_at, reader.read_unsigned_up_to(latest_time));
-  out.amendment_at = {static_cast<std::int64_t>(amendment_at)};
+  DAYMARK_TRY(out.declines, cbor::read_byte_strings(reader, declines_max, decline_size_max));
+  DAYMARK_TRY(out.amendment_at.value, cbor::read_as<std::int64_t>(reader, latest_time));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }

@@ -2,10 +2,8 @@
 
 #include <limits>
 
-#include "daymark/authority/protocol/cbor_lists.h"
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/errors.h"
 
 namespace daymark::authority {
@@ -14,10 +12,14 @@ namespace {
 
 using ErrorNumber = std::underlying_type_t<Errc>;
 
-Result<std::size_t> enter_group(cbor::Reader& in) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(renewal_group_max));
-  if (count == 0) return fail(errc::cbor_length);
-  return count;
+/// Parses a list that must not be empty.
+template <class Read>
+Result<std::vector<cbor::ItemOf<Read>>> parse_group(ByteView body, const Read& read) {
+  cbor::Reader in(body);
+  DAYMARK_TRY(auto out, cbor::read_list(in, renewal_group_max, read));
+  if (out.empty()) return fail(errc::cbor_length);
+  DAYMARK_CHECK(in.expect_end());
+  return out;
 }
 
 Result<RenewalVerdict> read_verdict(cbor::Reader& in) {
@@ -54,36 +56,19 @@ Result<ChipId> requesting_chip(ByteView message) {
 }
 
 Result<std::vector<ByteView>> parse_renewal_group(ByteView body) {
-  cbor::Reader in(body);
-  DAYMARK_TRY(const std::size_t count, enter_group(in));
-  std::vector<ByteView> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView request, in.read_bytes(0, body.size()));
-    out.push_back(request);
-  }
-  DAYMARK_CHECK(in.expect_end());
-  return out;
+  return parse_group(body, [&](cbor::Reader& in) { return in.read_bytes(0, body.size()); });
 }
 
 std::vector<Byte> print_renewal_group(std::span<const ByteView> requests) {
-  return cbor::encode(
-      [&](cbor::Writer& out) { put_list(out, requests, &cbor::Writer::put_bytes); });
+  return cbor::encode([&](cbor::Writer& out) { cbor::put_byte_strings(out, requests); });
 }
 
 Result<std::vector<RenewalVerdict>> parse_renewal_answer(ByteView body) {
-  cbor::Reader in(body);
-  DAYMARK_TRY(const std::size_t count, enter_group(in));
-  std::vector<RenewalVerdict> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const RenewalVerdict verdict, read_verdict(in));
-    out.push_back(verdict);
-  }
-  DAYMARK_CHECK(in.expect_end());
-  return out;
+  return parse_group(body, read_verdict);
 }
 
 std::vector<Byte> print_renewal_answer(std::span<const RenewalVerdict> verdicts) {
-  return cbor::encode([&](cbor::Writer& out) { put_list(out, verdicts, put_verdict); });
+  return cbor::encode([&](cbor::Writer& out) { cbor::put_list(out, verdicts, put_verdict); });
 }
 
 }  // namespace daymark::authority

@@ -1,6 +1,6 @@
 #include "daymark/authority/orders/logged_order.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/restore/restore.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/finding.h"
 #include "daymark/order/open_content.h"
 
@@ -31,12 +31,13 @@ Result<std::vector<Byte>> entry_of_file(ByteView file) {
 }  // namespace
 
 std::vector<Byte> print_entry_file(const LogEntries& entries) {
-  return print_byte_strings(entries);
+  return cbor::print_byte_strings(entries);
 }
 
 Result<LogEntries> parse_entry_file(ByteView file) {
   cbor::Reader reader(file);
-  DAYMARK_TRY(LogEntries out, read_byte_strings(reader, file.size(), order::order_file_size_max));
+  DAYMARK_TRY(LogEntries out,
+              cbor::read_byte_strings(reader, file.size(), order::order_file_size_max));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }

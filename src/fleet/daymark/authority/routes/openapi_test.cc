@@ -10,7 +10,6 @@
 #include "daymark/authority/chip_testing.h"
 #include "daymark/authority/licences/geofences.h"
 #include "daymark/authority/protocol/answers.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/grants_testing.h"
 #include "daymark/authority/protocol/proposal.h"
@@ -21,7 +20,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/finding_testing.h"
 #include "daymark/order/geofence.h"
@@ -339,8 +338,8 @@ class AnswersTest : public OpenApiTest {
     ASSERT_TRUE(ring.add(host) && authority.admissions().set_host(device.chip.id, host.id()));
     const auto notice = order::testing::notice_about(fleet.office.world, device.chip.id);
     bodies["/sync"] = text(sync::print_request({}));
-    bodies["/admissions/group"] = text(
-        print_byte_strings({{bodies["/admissions"].begin(), bodies["/admissions"].end()}, {1}}));
+    bodies["/admissions/group"] = text(cbor::print_byte_strings(
+        {{bodies["/admissions"].begin(), bodies["/admissions"].end()}, {1}}));
     bodies["/names"] = R"({"host": "a", "chips": {")" + known["{chip}"] + R"(": "gpu0"}})";
     bodies["/denials"] = text(order::print_notice_file({order::write_notice(notice), {}}));
     bodies["/restorations"] = R"({"chip": ")" + to_hex(silent.chip.id.view()) + R"("})";

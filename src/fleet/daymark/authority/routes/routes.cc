@@ -22,7 +22,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/net/errors.h"
 #include "daymark/order/errors.h"
 #include "daymark/tlog/errors.h"
@@ -249,9 +249,7 @@ Outcome<FeedPage> due_page(Authority& authority, const ChipId& chip, std::string
 HttpResponse feed_response(const FeedPage& page) {
   return cbor_response(cbor::encode([&](cbor::Writer& writer) {
     writer.open_array(2);
-    writer.open_array(page.orders.size());
-    for (const HandedOrder& order : page.orders)
-      put_message(writer, order);
+    cbor::put_list(writer, page.orders, put_message);
     put_position(writer, page.next);
   }));
 }

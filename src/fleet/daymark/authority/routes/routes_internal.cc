@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <charconv>
 
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"
+#include "daymark/cbor/items.h"
 
 namespace daymark::authority {
 
@@ -49,7 +49,7 @@ void put_message(cbor::Writer& writer, const HandedOrder& order) {
 void put_leaf_proof(cbor::Writer& writer, const LeafRecord& leaf) {
   writer.put_bytes(leaf.leaf);
   writer.put_unsigned(leaf.index.value);
-  put_list(writer, leaf.path, &cbor::Writer::put_bytes);
+  cbor::put_byte_strings(writer, leaf.path);
 }
 
 net::HttpResponse cbor_response(ByteView bytes) {

@@ -1,12 +1,11 @@
 
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/base/timer.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 
 namespace daymark::authority::joining {
 
@@ -15,7 +14,7 @@ namespace {
 using JoiningJson = nlohmann::ordered_json;
 
 net::HttpResponse cbor_list(const std::vector<std::vector<Byte>>& items) {
-  return cbor_response(print_byte_strings(items));
+  return cbor_response(cbor::print_byte_strings(items));
 }
 
 /// Clients of release 0.2 reject a list that contains a mirror, so mirrors are listed on request.
@@ -92,8 +91,9 @@ Outcome<net::HttpResponse> post_admission(Authority& authority, const RouteCall&
 }
 
 Outcome<net::HttpResponse> post_admission_group(Authority& authority, const RouteCall& call) {
-  DAYMARK_TRY(const auto messages,
-              about(parse_byte_strings(bytes_of(call.request->body), admission_group_max), "body"));
+  DAYMARK_TRY(
+      const auto messages,
+      about(cbor::parse_byte_strings(bytes_of(call.request->body), admission_group_max), "body"));
   DAYMARK_TRY(const auto states, authority.admissions().take_all(messages, call.caller));
   JoiningJson items = JoiningJson::array();
   for (const Outcome<AdmissionState>& state : states) {

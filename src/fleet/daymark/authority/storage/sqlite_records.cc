@@ -10,6 +10,7 @@
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/storage/record_queries_internal.h"
 #include "daymark/base/mutex.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/leaf.h"
 #include "daymark/order/order_file.h"
 #include "daymark/store/errors.h"
@@ -32,12 +33,7 @@ using store::Row;
 Result<LeafList> read_old_list(ByteView bytes) {
   constexpr std::size_t leaves_max = 1'000'000;
   cbor::Reader reader(bytes);
-  DAYMARK_TRY(const std::size_t count, reader.enter_array(leaves_max));
-  LeafList out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView leaf, reader.read_bytes(1, order::leaf_size_max));
-    out.emplace_back(leaf.begin(), leaf.end());
-  }
+  DAYMARK_TRY(LeafList out, cbor::read_byte_strings(reader, leaves_max, order::leaf_size_max));
   DAYMARK_CHECK(reader.expect_end());
   return out;
 }

@@ -3,11 +3,11 @@
 #include <algorithm>
 
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/cbor/items.h"
 #include "daymark/usage/billing/collection.h"
 
 namespace daymark::authority::sync {
@@ -42,7 +42,7 @@ Outcome<bool> NewsReader::refresh() {
   state.collection = billing::parse_collection(collection).value_or(billing::Collection{}).issued;
   now_ = now;
   batch_ = batches.empty() ? IssuedBatch{} : batches.front();
-  helpers_ = print_byte_strings(helpers);
+  helpers_ = cbor::print_byte_strings(helpers);
   state.batch = batch_.order;
   state.helpers = tag_of(helpers_);
   if (state.orders != state_.orders || state.batch != state_.batch) orders_.clear();

@@ -8,12 +8,12 @@
 #include "daymark/authority/gpus/ranging_receipts.h"
 #include "daymark/authority/licences/batch_pruning.h"
 #include "daymark/authority/postgres/session_testing.h"
-#include "daymark/authority/protocol/cbor_lists.h"
 #include "daymark/authority/protocol/host_claim.h"
 #include "daymark/authority/services_testing.h"
 #include "daymark/authority/sync/server.h"
 #include "daymark/authority/sync/statements_testing.h"
 #include "daymark/base/file.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/appeal.h"
 
 namespace daymark::authority::sync {
@@ -171,8 +171,8 @@ TEST_P(SyncTest, EachBadStatementFailsAlone) {
                        attestation(3),
                        {Kind::receipt, test_chip(1), test_receipt(1)},
                        {Kind::receipt, test_chip(2), test_receipt(1)},
-                       {Kind::ranging, test_chip(1), print_byte_strings({ranged})},
-                       {Kind::ranging, test_chip(2), print_byte_strings({ranged})},
+                       {Kind::ranging, test_chip(1), cbor::print_byte_strings({ranged})},
+                       {Kind::ranging, test_chip(2), cbor::print_byte_strings({ranged})},
                        {Kind::name, test_chip(1), {'a', '/', 'b'}},
                        {Kind::name, test_chip(2), {'a', '/', '<'}},
                        {Kind{99}, test_chip(1), {}}}),
@@ -189,7 +189,7 @@ TEST_P(SyncTest, AForgedBeaconReceiptIsNotStored) {
   const auto round_trips = [&](std::uint64_t chip, Byte damage) {
     auto receipt = ranging_receipt(office.world, order::testing::World::chip(chip).key);
     receipt.back() ^= damage;
-    return Statement{Kind::ranging, test_chip(chip), print_byte_strings({receipt})};
+    return Statement{Kind::ranging, test_chip(chip), cbor::print_byte_strings({receipt})};
   };
   EXPECT_EQ(errors_of({round_trips(1, 1), round_trips(2, 0)}), (Names{"cose_signature", "ok"}));
   Records& records = leader->authority().records();
@@ -199,7 +199,7 @@ TEST_P(SyncTest, AForgedBeaconReceiptIsNotStored) {
 
 TEST_P(SyncTest, OnlyBeaconReceiptsArePostponedWhileStatementsPileUp) {
   const auto receipt = ranging_receipt(office.world, order::testing::World::chip(2).key);
-  const Statement round_trips{Kind::ranging, test_chip(2), print_byte_strings({receipt})};
+  const Statement round_trips{Kind::ranging, test_chip(2), cbor::print_byte_strings({receipt})};
   auto holds_up_writer = (follower ? follower : leader)->authority().renewals().lock_chips();
   std::vector<std::future<net::HttpResponse>> backlog(5);
   std::ranges::generate(

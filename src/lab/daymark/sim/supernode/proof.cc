@@ -4,8 +4,7 @@
 #include <map>
 
 #include "daymark/bundle/arrangement.h"
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/governor/documents.h"
 #include "daymark/sim/supernode/errors.h"
 
@@ -50,7 +49,7 @@ struct PlacedPart {
   std::size_t place = 0;
 };
 
-void put_chip(const std::vector<PlacedPart>& chip, cbor::Writer& out) {
+void put_chip(cbor::Writer& out, const std::vector<PlacedPart>& chip) {
   out.open_array(chip.size());
   for (const PlacedPart& part : chip) {
     out.open_array(2);
@@ -59,22 +58,10 @@ void put_chip(const std::vector<PlacedPart>& chip, cbor::Writer& out) {
   }
 }
 
-void put_moment(const SignedMoment& moment, cbor::Writer& out) {
+void put_moment(cbor::Writer& out, const SignedMoment& moment) {
   out.open_array(2);
   out.put_text(moment.name);
-  out.open_array(moment.attestations.size());
-  for (const Bytes& attestation : moment.attestations)
-    out.put_bytes(attestation);
-}
-
-Result<std::vector<Bytes>> read_strings(cbor::Reader& in, std::size_t most, std::size_t longest) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(most));
-  std::vector<Bytes> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(const ByteView one, in.read_bytes(1, longest));
-    out.emplace_back(one.begin(), one.end());
-  }
-  return out;
+  cbor::put_byte_strings(out, moment.attestations);
 }
 
 /// Copies parts to the chips that refer to them. The total size is limited so that a small file
@@ -112,19 +99,8 @@ Result<SignedMoment> read_moment(cbor::Reader& in) {
   DAYMARK_TRY(const std::string_view name, in.read_text(moment_name_most));
   if (!is_moment_name(name)) return fail(errc::supernode_form);
   SignedMoment out{std::string(name), {}};
-  DAYMARK_TRY(out.attestations, read_strings(in, proof_chips_max, governor::document_size_max));
-  return out;
-}
-
-/// Reads an array whose items are read by `read`.
-template <class Item, class Read>
-Result<std::vector<Item>> read_list(cbor::Reader& in, std::size_t most, const Read& read) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(most));
-  std::vector<Item> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(Item item, read(in));
-    out.push_back(std::move(item));
-  }
+  DAYMARK_TRY(out.attestations,
+              cbor::read_byte_strings(in, proof_chips_max, governor::document_size_max));
   return out;
 }
 
@@ -132,18 +108,16 @@ Result<Proof> read_proof(cbor::Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(6));
   DAYMARK_TRY(const std::string_view magic, in.read_text(proof_magic.size()));
   if (magic != proof_magic) return fail(errc::supernode_form);
-  DAYMARK_TRY(std::vector<Bytes> parts, read_strings(in, proof_parts_max, proof_part_size_max));
+  DAYMARK_TRY(std::vector<Bytes> parts,
+              cbor::read_byte_strings(in, proof_parts_max, proof_part_size_max));
   PartCopies copies(std::move(parts));
   Proof out;
-  using Chip = std::vector<bundle::Part>;
   const auto read_chip = [&](cbor::Reader& one) { return copies.read_chip(one); };
-  DAYMARK_TRY(out.chips, read_list<Chip>(in, proof_chips_max, read_chip));
-  DAYMARK_TRY(out.moments, read_list<SignedMoment>(in, moments_max, read_moment));
-  DAYMARK_TRY(const ByteView pods, in.read_bytes(1, proof_size_max));
-  DAYMARK_TRY(const ByteView owner, in.read_bytes(1, vouching_size_max));
+  DAYMARK_TRY(out.chips, cbor::read_list(in, proof_chips_max, read_chip));
+  DAYMARK_TRY(out.moments, cbor::read_list(in, moments_max, read_moment));
+  DAYMARK_TRY(out.pods, cbor::read_owned(in, 1, proof_size_max));
+  DAYMARK_TRY(out.owner, cbor::read_owned(in, 1, vouching_size_max));
   DAYMARK_CHECK(in.expect_end());
-  out.pods.assign(pods.begin(), pods.end());
-  out.owner.assign(owner.begin(), owner.end());
   return out;
 }
 
@@ -165,12 +139,8 @@ std::vector<Byte> write_proof(const Proof& proof) {
     out.open_array(6);
     out.put_text(proof_magic);
     store.put(out);
-    out.open_array(chips.size());
-    for (const std::vector<PlacedPart>& chip : chips)
-      put_chip(chip, out);
-    out.open_array(proof.moments.size());
-    for (const SignedMoment& moment : proof.moments)
-      put_moment(moment, out);
+    cbor::put_list(out, chips, put_chip);
+    cbor::put_list(out, proof.moments, put_moment);
     out.put_bytes(proof.pods);
     out.put_bytes(proof.owner);
   });

@@ -6,7 +6,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/cluster/log_entry.h"
@@ -94,24 +94,19 @@ void put_share(cbor::Writer& out, const StoredShare& share) {
     out.put_bytes(chip.bytes);
 }
 
-Result<std::vector<StoredShare>> read_shares(cbor::Reader& in) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(cluster::chips_max));
-  std::vector<StoredShare> out;
-  while (out.size() < count) {
-    StoredShare& share = out.emplace_back();
-    DAYMARK_CHECK(in.enter_array_of(5));
-    DAYMARK_TRY(share.credential, in.read_text(cluster::job_name_max));
-    DAYMARK_TRY(const std::uint64_t asked, in.read_unsigned_up_to(cluster::chips_max));
-    share.asked = static_cast<std::uint32_t>(asked);
-    DAYMARK_TRY(share.is_firm, in.read_bool());
-    DAYMARK_TRY(share.until.value, in.read_integer());
-    DAYMARK_TRY(const std::size_t chips, in.enter_array(file_size_max));
-    for (std::size_t i = 0; i < chips; ++i) {
-      DAYMARK_TRY(const ByteArray<32> key, in.read_array_of_bytes<32>());
-      share.chips.insert({key});
-    }
+Result<StoredShare> read_stored_share(cbor::Reader& in) {
+  StoredShare share;
+  DAYMARK_CHECK(in.enter_array_of(5));
+  DAYMARK_TRY(share.credential, in.read_text(cluster::job_name_max));
+  DAYMARK_TRY(share.asked, cbor::read_as<std::uint32_t>(in, cluster::chips_max));
+  DAYMARK_TRY(share.is_firm, in.read_bool());
+  DAYMARK_TRY(share.until.value, in.read_integer());
+  DAYMARK_TRY(const std::size_t chips, in.enter_array(file_size_max));
+  for (std::size_t i = 0; i < chips; ++i) {
+    DAYMARK_TRY(const ByteArray<32> key, in.read_array_of_bytes<32>());
+    share.chips.insert({key});
   }
-  return out;
+  return share;
 }
 
 }  // namespace
@@ -123,9 +118,7 @@ Outcome<void> save_allocation(const std::string& directory, const StoredAllocati
     out.put_unsigned(static_cast<std::uint64_t>(std::max<std::int64_t>(stored.until.value, 0)));
     out.put_bool(stored.counted);
     cluster::put_opening(out, stored.opening);
-    out.open_array(stored.shares.size());
-    for (const StoredShare& share : stored.shares)
-      put_share(out, share);
+    cbor::put_list(out, stored.shares, put_share);
     out.put_text(stored.sole_host);
   });
   return write_file(path_of(directory, stored.opening.job), content, FileMode::secret);
@@ -140,12 +133,11 @@ Outcome<StoredAllocation> load_allocation(const std::string& directory, const Jo
     DAYMARK_TRY(const std::size_t items, in.enter_array(6));
     DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
     if (version == 0 || version > file_version || items != 3 + version) return fail(errc::pod_form);
-    DAYMARK_TRY(const std::uint64_t until, in.read_unsigned_up_to(cbor::millis_max));
-    out.until = {static_cast<std::int64_t>(until)};
+    DAYMARK_TRY(out.until.value, cbor::read_as<std::int64_t>(in, cbor::millis_max));
     DAYMARK_TRY(out.counted, in.read_bool());
     DAYMARK_TRY(out.opening, cluster::read_opening(in));
     if (version > 1) {
-      DAYMARK_TRY(out.shares, read_shares(in));
+      DAYMARK_TRY(out.shares, cbor::read_list(in, cluster::chips_max, read_stored_share));
     }
     if (version > 2) {
       DAYMARK_TRY(out.sole_host, in.read_text(cluster::job_name_max));

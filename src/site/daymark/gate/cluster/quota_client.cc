@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "daymark/base/error_table.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cluster/errors.h"
 #include "daymark/net/errors.h"
 #include "daymark/net/http/proxy.h"
@@ -33,13 +34,7 @@ bool is_unreachable(Errc code) {
 }
 
 Result<std::vector<AllocationSummary>> read_list(cbor::Reader& in) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(pod_list_max));
-  std::vector<AllocationSummary> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(AllocationSummary view, read_view(in));
-    out.push_back(std::move(view));
-  }
-  return out;
+  return cbor::read_list(in, pod_list_max, read_view);
 }
 
 }  // namespace

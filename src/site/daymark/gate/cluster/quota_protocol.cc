@@ -1,6 +1,6 @@
 #include "daymark/gate/cluster/quota_protocol.h"
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/cluster/errors.h"
 
@@ -137,8 +137,7 @@ Result<BackingReport> read_backing(cbor::Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(4, field::pod_job));
   DAYMARK_TRY(out.job, in.read_text(cluster::job_name_max, field::pod_job));
   DAYMARK_TRY(out.host, in.read_text(255, field::pod_job));
-  DAYMARK_TRY(const std::uint64_t here, in.read_unsigned_up_to(cluster::chips_max, field::pod_job));
-  out.here = static_cast<std::uint32_t>(here);
+  DAYMARK_TRY(out.here, cbor::read_as<std::uint32_t>(in, cluster::chips_max, field::pod_job));
   DAYMARK_TRY(const std::size_t count, in.enter_array(host_chips_max));
   out.chips.resize(count);
   for (crypto::PublicKey& chip : out.chips) {

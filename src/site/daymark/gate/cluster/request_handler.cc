@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "daymark/base/errors.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cluster/errors.h"
 
 namespace daymark::cluster {
@@ -56,11 +57,7 @@ Outcome<std::vector<Byte>> RequestHandler::serve_read(QuotaOp op, cbor::Reader& 
   std::vector<AllocationSummary> list = service_.list();
   std::erase_if(list, [&](const AllocationSummary& view) { return view.job <= job; });
   list.resize(std::min(list.size(), pod_list_max));
-  return pod_answer([&](cbor::Writer& out) {
-    out.open_array(list.size());
-    for (const AllocationSummary& view : list)
-      put_view(out, view);
-  });
+  return pod_answer([&](cbor::Writer& out) { cbor::put_list(out, list, put_view); });
 }
 
 Outcome<std::vector<Byte>> RequestHandler::serve_change(QuotaOp op, cbor::Reader& in,

@@ -1,6 +1,6 @@
 #include <algorithm>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/part_values_internal.h"
 #include "daymark/evidence/nvidia/spdm_cursor_internal.h"
@@ -26,10 +26,6 @@ std::unexpected<Error> part_refused(const CborItem& item) {
   return item.fail_here(errc::corim_form, field::corim_part);
 }
 
-std::vector<Byte> copy_of(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
 Result<void> read_part_digests(const CborItem& list, PartValue& out) {
   DAYMARK_TRY(const auto items, list.items(field::corim_part));
   for (const CborItem& item : items) {
@@ -37,7 +33,7 @@ Result<void> read_part_digests(const CborItem& list, PartValue& out) {
     if (pair.size() != 2) return part_refused(item);
     DAYMARK_TRY(const std::int64_t algorithm, pair[0].integer(field::corim_part));
     DAYMARK_TRY(const ByteView value, pair[1].bytes(1, part_bytes_max, field::corim_part));
-    out.digests.push_back({algorithm, copy_of(value)});
+    out.digests.push_back({algorithm, cbor::owned(value)});
   }
   return ok();
 }
@@ -54,7 +50,7 @@ Result<void> read_part_svn(const CborItem& item, PartValue& out) {
 Result<void> read_part_raw(const CborItem& item, PartValue& out) {
   if (item.tag() != 0 && item.tag() != tag_raw) return part_refused(item);
   DAYMARK_TRY(const ByteView bytes, item.content().bytes(0, part_bytes_max, field::corim_part));
-  out.raw = copy_of(bytes);
+  out.raw = cbor::owned(bytes);
   return ok();
 }
 
@@ -86,10 +82,10 @@ Result<PartValue> read_part_value(const CborItem& environment, const CborItem& m
   const auto values = measurement.find(1);
   if (!values) return part_refused(measurement);
   PartValue out;
-  out.environment = copy_of(environment.raw());
+  out.environment = cbor::owned(environment.raw());
   out.words = cbor_words(environment);
   if (const auto key = measurement.find(0)) {
-    out.key = copy_of(key->raw());
+    out.key = cbor::owned(key->raw());
     out.words += " " + cbor_words(*key);
   }
   DAYMARK_TRY(const auto entries, values->pairs(field::corim_part));

@@ -1,7 +1,6 @@
 #include "daymark/evidence/tpm/tpm_activation.h"
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/tokens/cose_message.h"
@@ -15,12 +14,6 @@ using cbor::Writer;
 
 constexpr std::uint64_t activation_version = 1;
 constexpr std::size_t activation_members = 11;
-
-Result<std::vector<Byte>> read_part(Reader& in, std::size_t least, std::size_t most,
-                                    FieldId field) {
-  DAYMARK_TRY(const ByteView bytes, in.read_bytes(least, most, field));
-  return std::vector<Byte>(bytes.begin(), bytes.end());
-}
 
 /// Empty or 32 bytes.
 Result<std::optional<Digest>> read_seed(Reader& in) {
@@ -101,12 +94,14 @@ Result<TpmActivation> parse_tpm_activation(ByteView payload) {
   TpmActivation out;
   Reader in(payload);
   DAYMARK_CHECK(read_head(in));
-  DAYMARK_TRY(out.certificate, read_part(in, 0, ek_certificate_max, field::certificate));
-  DAYMARK_TRY(out.endorsement, read_part(in, 1, tpm_public_max, field::tpm_key));
-  DAYMARK_TRY(out.attestation, read_part(in, 1, tpm_public_max, field::tpm_key));
+  DAYMARK_TRY(out.certificate, cbor::read_owned(in, 0, ek_certificate_max, field::certificate));
+  DAYMARK_TRY(out.endorsement, cbor::read_owned(in, 1, tpm_public_max, field::tpm_key));
+  DAYMARK_TRY(out.attestation, cbor::read_owned(in, 1, tpm_public_max, field::tpm_key));
   DAYMARK_CHECK(in.enter_array_of(2, field::tpm_enrolment));
-  DAYMARK_TRY(out.credential.blob, read_part(in, 1, credential_blob_max, field::tpm_enrolment));
-  DAYMARK_TRY(out.credential.seed, read_part(in, 1, credential_seed_max, field::tpm_enrolment));
+  DAYMARK_TRY(out.credential.blob,
+              cbor::read_owned(in, 1, credential_blob_max, field::tpm_enrolment));
+  DAYMARK_TRY(out.credential.seed,
+              cbor::read_owned(in, 1, credential_seed_max, field::tpm_enrolment));
   DAYMARK_TRY(out.commitment, in.read_array_of_bytes<sizeof(Digest)>(field::tpm_enrolment));
   DAYMARK_TRY(out.answer, in.read_array_of_bytes<sizeof(Digest)>(field::tpm_enrolment));
   DAYMARK_TRY(out.seed, read_seed(in));

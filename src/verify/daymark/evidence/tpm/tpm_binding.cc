@@ -2,8 +2,7 @@
 
 #include <memory>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/evidence/errors.h"
 
@@ -16,16 +15,6 @@ using cbor::Writer;
 
 constexpr std::uint64_t document_version = 1;
 
-std::vector<Byte> copied(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
-Result<std::vector<Byte>> read_copy(Reader& in, std::size_t least, std::size_t most,
-                                    FieldId field) {
-  DAYMARK_TRY(const ByteView bytes, in.read_bytes(least, most, field));
-  return copied(bytes);
-}
-
 Result<void> read_version(Reader& in) {
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
   return version == document_version ? ok() : fail(errc::tpm_document);
@@ -33,8 +22,8 @@ Result<void> read_version(Reader& in) {
 
 Result<TpmSigned> read_signed(Reader& in, FieldId field) {
   TpmSigned out;
-  DAYMARK_TRY(out.attest, read_copy(in, 1, tpm_attest_max, field));
-  DAYMARK_TRY(out.signature, read_copy(in, 1, tpm_signature_max, field));
+  DAYMARK_TRY(out.attest, cbor::read_owned(in, 1, tpm_attest_max, field));
+  DAYMARK_TRY(out.signature, cbor::read_owned(in, 1, tpm_signature_max, field));
   return out;
 }
 
@@ -86,13 +75,12 @@ Result<TpmIdentity> parse_tpm_identity(ByteView encoded) {
   DAYMARK_CHECK(in.enter_array_of(7, field::tpm_identity));
   DAYMARK_CHECK(read_version(in));
   DAYMARK_TRY(out.chip.bytes, in.read_array_of_bytes<32>(field::tpm_identity));
-  DAYMARK_TRY(out.certificate, read_copy(in, 0, ek_certificate_max, field::certificate));
-  DAYMARK_TRY(out.endorsement, read_copy(in, 1, tpm_public_max, field::tpm_key));
-  DAYMARK_TRY(out.attestation, read_copy(in, 1, tpm_public_max, field::tpm_key));
-  DAYMARK_TRY(const std::uint64_t index, in.read_unsigned_up_to(UINT32_MAX, field::tpm_count));
+  DAYMARK_TRY(out.certificate, cbor::read_owned(in, 0, ek_certificate_max, field::certificate));
+  DAYMARK_TRY(out.endorsement, cbor::read_owned(in, 1, tpm_public_max, field::tpm_key));
+  DAYMARK_TRY(out.attestation, cbor::read_owned(in, 1, tpm_public_max, field::tpm_key));
+  DAYMARK_TRY(out.index, cbor::read_as<std::uint32_t>(in, UINT32_MAX, field::tpm_count));
   DAYMARK_TRY(out.base, in.read_unsigned(field::tpm_count));
   DAYMARK_CHECK(in.expect_end());
-  out.index = static_cast<std::uint32_t>(index);
   return out;
 }
 
@@ -113,7 +101,7 @@ Result<TpmAttested> parse_tpm_attested(ByteView encoded) {
   Reader in(encoded);
   DAYMARK_CHECK(in.enter_array_of(7));
   DAYMARK_CHECK(read_version(in));
-  DAYMARK_TRY(out.attestation, read_copy(in, 1, attestation_max, no_field));
+  DAYMARK_TRY(out.attestation, cbor::read_owned(in, 1, attestation_max, no_field));
   DAYMARK_TRY(out.quote, read_signed(in, field::tpm_quote));
   DAYMARK_TRY(out.pcrs, read_pcr_list(in));
   DAYMARK_TRY(out.counter, read_signed(in, field::tpm_count));
@@ -129,8 +117,10 @@ Result<TpmEnrolment> parse_tpm_enrolment(ByteView payload) {
   DAYMARK_TRY(const ByteView identity, in.read_bytes(1, tpm_identity_max, field::tpm_identity));
   DAYMARK_TRY(out.identity, parse_tpm_identity(identity));
   DAYMARK_CHECK(in.enter_array_of(2, field::tpm_enrolment));
-  DAYMARK_TRY(out.credential.blob, read_copy(in, 1, credential_blob_max, field::tpm_enrolment));
-  DAYMARK_TRY(out.credential.seed, read_copy(in, 1, credential_seed_max, field::tpm_enrolment));
+  DAYMARK_TRY(out.credential.blob,
+              cbor::read_owned(in, 1, credential_blob_max, field::tpm_enrolment));
+  DAYMARK_TRY(out.credential.seed,
+              cbor::read_owned(in, 1, credential_seed_max, field::tpm_enrolment));
   DAYMARK_TRY(out.secret, in.read_array_of_bytes<sizeof(Digest)>(field::tpm_enrolment));
   DAYMARK_TRY(const ByteView first, in.read_bytes(1, tpm_attested_max, field::tpm_enrolment));
   DAYMARK_TRY(out.first, parse_tpm_attested(first));

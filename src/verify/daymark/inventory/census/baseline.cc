@@ -1,17 +1,15 @@
 #include "daymark/inventory/census/baseline.h"
 
 #include "daymark/base/hex.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
-#include "daymark/cbor/reader.h"
 #include "daymark/inventory/list/errors.h"
 
 namespace daymark::census {
 
 namespace {
 
-constexpr std::string_view census_magic = "daymark census v1";
-constexpr std::size_t kept_items = 5;
+constexpr cbor::FileFormat baseline_format{"daymark census v1", 5, errc::census_form};
 constexpr std::size_t kept_chips_max = 100'000'000;
 constexpr std::size_t kept_name_max = 1024;
 constexpr std::size_t chip_id_size = 16;
@@ -21,23 +19,18 @@ std::uint64_t wire_time(std::int64_t millis) {
 }
 
 Result<std::int64_t> read_millis(cbor::Reader& in) {
-  DAYMARK_TRY(const std::uint64_t value, in.read_unsigned_up_to(cbor::millis_max));
-  return static_cast<std::int64_t>(value);
+  return cbor::read_as<std::int64_t>(in, cbor::millis_max);
 }
 
 Result<void> read_seen(cbor::Reader& in, Baseline& out) {
   DAYMARK_CHECK(in.enter_array_of(3));
   DAYMARK_TRY(const ByteView id, in.read_bytes(chip_id_size, chip_id_size));
   BaselineChip chip;
-  if (in.next_is_null()) {
-    DAYMARK_CHECK(in.read_null());
-  } else {
+  if (!cbor::skip_null(in)) {
     DAYMARK_TRY(const std::int64_t heard, read_millis(in));
     chip.heard = UnixMillis{heard};
   }
-  DAYMARK_TRY(const std::uint64_t fence,
-              in.read_unsigned_up_to(static_cast<std::uint64_t>(Fence::stale)));
-  chip.fence = static_cast<Fence>(fence);
+  DAYMARK_TRY(chip.fence, cbor::read_as<Fence>(in, static_cast<std::uint64_t>(Fence::stale)));
   out.chips.emplace(to_hex(id), chip);
   return ok();
 }
@@ -62,25 +55,19 @@ bool Baseline::had(const std::string& chip) const {
 
 std::vector<Byte> print_kept(const Baseline& kept) {
   return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(kept_items);
-    out.put_text(census_magic);
+    baseline_format.open(out);
     out.put_unsigned(wire_time(kept.at.value));
     out.put_unsigned(wire_time(kept.within.value));
     out.open_array(kept.chips.size());
     for (const auto& [id, chip] : kept.chips)
       put_chip(out, id, chip);
-    out.open_array(kept.missing.size());
-    for (const std::string& name : kept.missing)
-      out.put_text(name);
+    cbor::put_list(out, kept.missing, &cbor::Writer::put_text);
   });
 }
 
 Result<Baseline> parse_kept(ByteView file) {
   cbor::Reader in(file);
-  const auto magic = in.enter_array_of(kept_items)
-                         ? in.read_text(census_magic.size())
-                         : Result<std::string_view>(fail(errc::census_form));
-  if (!magic || *magic != census_magic) return fail(errc::census_form);
+  DAYMARK_CHECK(baseline_format.enter(in));
   Baseline out;
   DAYMARK_TRY(out.at.value, read_millis(in));
   DAYMARK_TRY(out.within.value, read_millis(in));

@@ -2,9 +2,8 @@
 
 #include <algorithm>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
-#include "daymark/cbor/reader.h"
 #include "daymark/inventory/census/packed_inventory.h"
 #include "daymark/inventory/list/errors.h"
 
@@ -15,7 +14,7 @@ namespace {
 using cbor::Reader;
 using cbor::Writer;
 
-constexpr std::string_view lists_magic = "daymark fleet lists v1";
+constexpr cbor::FileFormat lists_format{"daymark fleet lists v1", 2, errc::census_form};
 constexpr std::size_t lists_max = 1'000'000;
 constexpr std::size_t entries_max = 10'000'000;
 constexpr std::size_t text_max = std::size_t{64} << 10U;
@@ -34,8 +33,7 @@ Result<EntryView> read_entry(Reader& in) {
   EntryView out;
   DAYMARK_CHECK(in.enter_array_of(entry_items));
   DAYMARK_TRY(out.line, in.read_unsigned());
-  DAYMARK_TRY(const std::uint64_t count, in.read_unsigned_up_to(UINT32_MAX));
-  out.count = static_cast<std::uint32_t>(count);
+  DAYMARK_TRY(out.count, cbor::read_as<std::uint32_t>(in, UINT32_MAX));
   for (std::string_view& text : out.facts.texts) {
     DAYMARK_TRY(text, in.read_text(text_max));
   }
@@ -50,8 +48,7 @@ Result<PackedList> read_one(Reader& in) {
   if (kind == 0) return fail(errc::census_form);
   out.kind = static_cast<ListKind>(kind);
   DAYMARK_TRY(out.signer, in.read_text(text_max));
-  DAYMARK_TRY(const std::uint64_t taken, in.read_unsigned_up_to(cbor::millis_max));
-  out.taken.value = static_cast<std::int64_t>(taken);
+  DAYMARK_TRY(out.taken.value, cbor::read_as<std::int64_t>(in, cbor::millis_max));
   DAYMARK_TRY(const std::size_t entries, in.enter_array(entries_max));
   for (std::size_t i = 0; i < entries; ++i) {
     DAYMARK_TRY(const EntryView entry, read_entry(in));
@@ -64,8 +61,7 @@ Result<PackedList> read_one(Reader& in) {
 
 std::vector<Byte> print_packed_lists(std::span<const PackedList> lists) {
   return cbor::encode([&](Writer& out) {
-    out.open_array(2);
-    out.put_text(lists_magic);
+    lists_format.open(out);
     out.open_array(lists.size());
     for (const PackedList& list : lists) {
       out.open_array(list_items);
@@ -82,15 +78,8 @@ std::vector<Byte> print_packed_lists(std::span<const PackedList> lists) {
 
 Result<std::vector<PackedList>> parse_packed_lists(ByteView file) {
   Reader in(file);
-  const auto magic = in.enter_array_of(2) ? in.read_text(lists_magic.size())
-                                          : Result<std::string_view>(fail(errc::census_form));
-  if (!magic || *magic != lists_magic) return fail(errc::census_form);
-  DAYMARK_TRY(const std::size_t count, in.enter_array(lists_max));
-  std::vector<PackedList> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(PackedList list, read_one(in));
-    out.push_back(std::move(list));
-  }
+  DAYMARK_CHECK(lists_format.enter(in));
+  DAYMARK_TRY(std::vector<PackedList> out, cbor::read_list(in, lists_max, read_one));
   DAYMARK_CHECK(in.expect_end());
   return out;
 }

@@ -2,8 +2,7 @@
 
 #include <cstring>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/inventory/compute/errors.h"
 #include "daymark/tlog/merkle.h"
 
@@ -11,8 +10,7 @@ namespace daymark::compute {
 
 namespace {
 
-constexpr std::string_view answer_magic = "daymark-compute-answer-v1";
-constexpr std::size_t answer_items = 6;
+constexpr cbor::FileFormat answer_format{"daymark-compute-answer-v1", 6, errc::compute_answer_form};
 
 /// Reads fixed-size items that are concatenated in a byte string.
 template <class Item>
@@ -112,9 +110,7 @@ void put_memory(cbor::Writer& out, const MemoryOpening& one) {
 
 Result<ComputeAnswer> parse_answer(ByteView file, const Task& task) {
   cbor::Reader in(file);
-  if (!in.enter_array_of(answer_items)) return fail(errc::compute_answer_form);
-  const auto magic = in.read_text(answer_magic.size());
-  if (!magic || *magic != answer_magic) return fail(errc::compute_answer_form);
+  DAYMARK_CHECK(answer_format.enter(in));
   ComputeAnswer out;
   DAYMARK_TRY(out.task, in.read_array_of_bytes<sizeof out.task>());
   if (out.task != digest_of(task)) return fail(errc::compute_other_task);
@@ -129,17 +125,12 @@ Result<ComputeAnswer> parse_answer(ByteView file, const Task& task) {
 
 std::vector<Byte> print_answer(const ComputeAnswer& answer) {
   return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(answer_items);
-    out.put_text(answer_magic);
+    answer_format.open(out);
     out.put_bytes(answer.task);
     put_digests(out, answer.commitments.links);
     put_digests(out, answer.commitments.rounds);
-    out.open_array(answer.work.size());
-    for (const WorkOpening& one : answer.work)
-      put_work(out, one);
-    out.open_array(answer.memory.size());
-    for (const MemoryOpening& one : answer.memory)
-      put_memory(out, one);
+    cbor::put_list(out, answer.work, put_work);
+    cbor::put_list(out, answer.memory, put_memory);
   });
 }
 

@@ -3,8 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/inventory/compute/errors.h"
 
@@ -12,8 +11,7 @@ namespace daymark::compute {
 
 namespace {
 
-constexpr std::string_view task_magic = "daymark-compute-task-v1";
-constexpr std::size_t task_items = 9;
+constexpr cbor::FileFormat task_format{"daymark-compute-task-v1", 9, errc::compute_form};
 
 bool is_model_name(std::string_view text) {
   return std::ranges::all_of(text, [](char c) { return c > ' ' && c < '\x7F'; });
@@ -38,9 +36,7 @@ double operations_of(const Task& task) {
 
 Result<Task> parse_task(ByteView file) {
   cbor::Reader in(file);
-  if (!in.enter_array_of(task_items)) return fail(errc::compute_form);
-  const auto magic = in.read_text(task_magic.size());
-  if (!magic || *magic != task_magic) return fail(errc::compute_form);
+  DAYMARK_CHECK(task_format.enter(in));
   Task out;
   DAYMARK_TRY(out.seed, in.read_array_of_bytes<sizeof out.seed>(field::compute_seed));
   DAYMARK_TRY(const std::string_view model, in.read_text(model_size_most, field::compute_model));
@@ -60,8 +56,7 @@ Result<Task> parse_task(ByteView file) {
 
 std::vector<Byte> print_task(const Task& task) {
   return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(task_items);
-    out.put_text(task_magic);
+    task_format.open(out);
     out.put_bytes(task.seed);
     out.put_text(task.model);
     for (const std::uint32_t number :

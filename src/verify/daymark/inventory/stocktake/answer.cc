@@ -1,6 +1,6 @@
 #include "daymark/inventory/stocktake/answer.h"
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -12,7 +12,7 @@ namespace daymark::stocktake {
 
 namespace {
 
-constexpr internal::FileFormat answer_form{"daymark-stocktake-answer-v1", 3};
+constexpr cbor::FileFormat answer_form{"daymark-stocktake-answer-v1", 3, errc::stocktake_form};
 constexpr std::string_view statement_purpose = "daymark stocktake answer v1";
 constexpr std::string_view number_purpose = "daymark stocktake number v1";
 constexpr std::uint64_t statement_version = 1;
@@ -59,37 +59,24 @@ constexpr auto receipt_entry_layout = cbor::layout<ReceiptEntry>(
     at_least(1, DAYMARK_MEMBER(ReceiptEntry, receipt, field::stocktake_receipt,
                                ranging::receipt_size_max)));
 
-std::vector<Byte> kept(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
-Result<std::vector<SignedReport>> read_reports(cbor::Reader& in) {
-  DAYMARK_TRY(const std::size_t count,
-              in.enter_array(evidence::host_devices_max, field::stocktake_report));
-  std::vector<SignedReport> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    ReportParts parts;
-    const std::uint32_t start = in.offset();
-    DAYMARK_CHECK(cbor::read_layout(in, report_layout, parts));
-    // Both fields are printed on terminals. The chain is only parsed as PEM.
-    if (!internal::is_plain_text(parts.uuid) || !internal::is_plain_text(parts.kind)) {
-      return fail(errc::stocktake_form, field::stocktake_report, start);
-    }
-    out.push_back({std::string(parts.uuid), std::string(parts.kind), kept(parts.report),
-                   std::string(parts.chain)});
+Result<SignedReport> read_signed_report(cbor::Reader& in) {
+  ReportParts parts;
+  const std::uint32_t start = in.offset();
+  DAYMARK_CHECK(cbor::read_layout(in, report_layout, parts));
+  // Both fields are printed on terminals. The chain is only parsed as PEM.
+  if (!internal::is_plain_text(parts.uuid) || !internal::is_plain_text(parts.kind)) {
+    return fail(errc::stocktake_form, field::stocktake_report, start);
   }
-  return out;
+  return SignedReport{std::string(parts.uuid), std::string(parts.kind), cbor::owned(parts.report),
+                      std::string(parts.chain)};
 }
 
 Result<std::optional<TpmStatement>> read_tpm(cbor::Reader& in) {
-  if (in.next_is_null()) {
-    DAYMARK_CHECK(in.read_null());
-    return std::nullopt;
-  }
+  if (cbor::skip_null(in)) return std::nullopt;
   TpmParts parts;
   DAYMARK_CHECK(cbor::read_layout(in, tpm_layout, parts));
-  return TpmStatement{kept(parts.attest), kept(parts.signature), kept(parts.key),
-                      kept(parts.endorsement)};
+  return TpmStatement{cbor::owned(parts.attest), cbor::owned(parts.signature),
+                      cbor::owned(parts.key), cbor::owned(parts.endorsement)};
 }
 
 Result<HostStatement> read_statement(ByteView payload) {
@@ -102,10 +89,10 @@ Result<HostStatement> read_statement(ByteView payload) {
   DAYMARK_TRY(out.challenge, in.read_array_of_bytes<sizeof out.challenge>());
   DAYMARK_TRY(out.key.bytes, in.read_array_of_bytes<sizeof out.key.bytes>());
   DAYMARK_TRY(out.hall, internal::read_plain_text(in, {0, name_size_max}, field::stocktake_hall));
-  DAYMARK_TRY(const ByteView description,
-              in.read_bytes(1, evidence::host_description_max, field::stocktake_description));
-  out.description = kept(description);
-  DAYMARK_TRY(out.reports, read_reports(in));
+  DAYMARK_TRY(out.description, cbor::read_owned(in, 1, evidence::host_description_max,
+                                                field::stocktake_description));
+  DAYMARK_TRY(out.reports, cbor::read_list(in, evidence::host_devices_max, read_signed_report,
+                                           field::stocktake_report));
   if (version == boot_statement_version) {
     DAYMARK_TRY(BootEvidence boot, read_boot_evidence(in));
     out.boot = std::make_shared<const BootEvidence>(std::move(boot));
@@ -116,15 +103,10 @@ Result<HostStatement> read_statement(ByteView payload) {
   return out;
 }
 
-Result<std::vector<BeaconReceipt>> read_receipts(cbor::Reader& in) {
-  DAYMARK_TRY(const std::size_t count, in.enter_array(receipts_max, field::stocktake_receipt));
-  std::vector<BeaconReceipt> out;
-  for (std::size_t i = 0; i < count; ++i) {
-    ReceiptEntry entry;
-    DAYMARK_CHECK(cbor::read_layout(in, receipt_entry_layout, entry));
-    out.push_back({entry.beacon, kept(entry.receipt)});
-  }
-  return out;
+Result<BeaconReceipt> read_beacon_receipt(cbor::Reader& in) {
+  ReceiptEntry entry;
+  DAYMARK_CHECK(cbor::read_layout(in, receipt_entry_layout, entry));
+  return BeaconReceipt{entry.beacon, cbor::owned(entry.receipt)};
 }
 
 void put_statement(cbor::Writer& out, const HostStatement& statement) {
@@ -167,14 +149,15 @@ Digest findings_digest(HostStatement statement) {
 Result<StocktakeAnswer> parse_answer(ByteView file) {
   if (file.size() > answer_size_max) return fail(errc::stocktake_form);
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, answer_form));
+  DAYMARK_CHECK(answer_form.enter(in));
   DAYMARK_TRY(const ByteView message, in.read_bytes(1, answer_size_max));
   DAYMARK_TRY(const cbor::Sign1 signed_statement, cbor::parse_sign1(message));
   StocktakeAnswer out;
   DAYMARK_TRY(out.statement, read_statement(signed_statement.payload));
   DAYMARK_CHECK(cbor::verify_sign1(signed_statement, statement_purpose, out.statement.key));
   out.digest = crypto::sha256(message);
-  DAYMARK_TRY(out.receipts, read_receipts(in));
+  DAYMARK_TRY(out.receipts,
+              cbor::read_list(in, receipts_max, read_beacon_receipt, field::stocktake_receipt));
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
@@ -188,7 +171,7 @@ std::vector<Byte> sign_statement(const HostStatement& statement, const crypto::S
 std::vector<Byte> print_answer(ByteView signed_statement,
                                const std::vector<BeaconReceipt>& receipts) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, answer_form);
+    answer_form.open(out);
     out.put_bytes(signed_statement);
     out.open_array(receipts.size());
     for (const BeaconReceipt& one : receipts)
@@ -197,7 +180,7 @@ std::vector<Byte> print_answer(ByteView signed_statement,
 }
 
 bool is_answer_file(ByteView file) {
-  return internal::begins_as(file, answer_form);
+  return answer_form.matches(file);
 }
 
 }  // namespace daymark::stocktake

@@ -6,7 +6,7 @@
 
 #include "daymark/base/input/unicode_nfc.h"
 #include "daymark/base/text.h"
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
 #include "daymark/inventory/stocktake/image/format.h"
@@ -81,20 +81,22 @@ std::string normal_site(std::string_view name) {
 
 namespace {
 
-constexpr internal::FileFormat challenge_form{"daymark-stocktake-challenge-v1", 8};
-constexpr internal::FileFormat image_challenge_form{"daymark-stocktake-challenge-v2", 9};
-constexpr internal::FileFormat list_form{"daymark-stocktake-list-v1", 3};
-constexpr internal::FileFormat list_with_skipped_form{list_form.magic, 4};
-constexpr internal::FileFormat list_with_mapping_form{"daymark-stocktake-list-v2", 5};
-constexpr internal::FileFormat list_with_machines_form{"daymark-stocktake-list-v3", 6};
+constexpr cbor::FileFormat challenge_form{"daymark-stocktake-challenge-v1", 8,
+                                          errc::stocktake_form};
+constexpr cbor::FileFormat image_challenge_form{"daymark-stocktake-challenge-v2", 9,
+                                                errc::stocktake_form};
+constexpr cbor::FileFormat list_form{"daymark-stocktake-list-v1", 3, errc::stocktake_form};
+constexpr cbor::FileFormat list_with_skipped_form{list_form.magic, 4, errc::stocktake_form};
+constexpr cbor::FileFormat list_with_mapping_form{"daymark-stocktake-list-v2", 5,
+                                                  errc::stocktake_form};
+constexpr cbor::FileFormat list_with_machines_form{"daymark-stocktake-list-v3", 6,
+                                                   errc::stocktake_form};
 /// Each adds one item to the one before it.
 constexpr std::array list_forms{list_form, list_with_skipped_form, list_with_mapping_form,
                                 list_with_machines_form};
 constexpr internal::TextSize name_size{1, name_size_max};
 constexpr std::int64_t latitude_most = 900'000'000;
 constexpr std::int64_t longitude_most = 1'800'000'000;
-/// This is 9999-12-31T23:59:59.999Z, the last time that RFC 3339 can represent.
-constexpr std::uint64_t time_most = 253'402'300'799'999;
 
 std::unexpected<Error> bad_form(const cbor::Reader& in, FieldId field) {
   return fail(errc::stocktake_form, field, in.offset());
@@ -124,8 +126,7 @@ Result<Site> read_site(cbor::Reader& in) {
   Site out;
   DAYMARK_TRY(out.name, internal::read_plain_text(in, name_size, field));
   DAYMARK_TRY(out.place, read_place(in, field));
-  DAYMARK_TRY(const std::uint64_t radius, in.read_unsigned_up_to(radius_km_max, field));
-  out.radius_km = static_cast<std::uint32_t>(radius);
+  DAYMARK_TRY(out.radius_km, cbor::read_as<std::uint32_t>(in, radius_km_max, field));
   return out;
 }
 
@@ -195,15 +196,6 @@ void put_hashes(cbor::Writer& out, const std::vector<Digest>& hashes) {
     out.put_raw(one);
 }
 
-Result<void> read_window(cbor::Reader& in, Challenge& out) {
-  for (UnixMillis* const time : {&out.from, &out.until}) {
-    DAYMARK_TRY(const std::uint64_t value,
-                in.read_unsigned_up_to(time_most, field::stocktake_window));
-    time->value = static_cast<std::int64_t>(value);
-  }
-  return out.from < out.until ? ok() : Result<void>(bad_form(in, field::stocktake_window));
-}
-
 Result<ExpectedAccelerator> read_accelerator(cbor::Reader& in) {
   constexpr FieldId field = field::stocktake_accelerator;
   DAYMARK_CHECK(in.enter_array_of(4, field));
@@ -217,13 +209,13 @@ Result<ExpectedAccelerator> read_accelerator(cbor::Reader& in) {
 }
 
 /// Returns the oldest form if the file is no list.
-const internal::FileFormat& form_of_list_file(ByteView file) {
-  for (const internal::FileFormat& form : list_forms)
-    if (internal::begins_as(file, form)) return form;
+const cbor::FileFormat& form_of_list_file(ByteView file) {
+  for (const cbor::FileFormat& form : list_forms)
+    if (form.matches(file)) return form;
   return list_form;
 }
 
-const internal::FileFormat& shortest_form_of(const ExpectedList& list) {
+const cbor::FileFormat& shortest_form_of(const ExpectedList& list) {
   if (list.machines) return list_with_machines_form;
   if (!list.mapping.empty()) return list_with_mapping_form;
   return list.skipped_rows == 0 ? list_form : list_with_skipped_form;
@@ -246,13 +238,15 @@ Digest digest_of_challenge(ByteView file) {
 
 Result<Challenge> parse_challenge(ByteView file) {
   cbor::Reader in(file);
-  const bool has_image = internal::begins_as(file, image_challenge_form);
-  DAYMARK_CHECK(internal::enter_file(in, has_image ? image_challenge_form : challenge_form));
+  const bool has_image = image_challenge_form.matches(file);
+  DAYMARK_CHECK((has_image ? image_challenge_form : challenge_form).enter(in));
   Challenge out;
   DAYMARK_TRY(out.title,
               internal::read_plain_text(in, {0, title_size_max}, field::stocktake_title));
   DAYMARK_TRY(out.number, in.read_array_of_bytes<sizeof out.number>());
-  DAYMARK_CHECK(read_window(in, out));
+  DAYMARK_TRY(out.from, cbor::read_unix_millis(in, field::stocktake_window));
+  DAYMARK_TRY(out.until, cbor::read_unix_millis(in, field::stocktake_window));
+  if (out.from >= out.until) return bad_form(in, field::stocktake_window);
   DAYMARK_TRY(out.halls, read_sites(in));
   DAYMARK_TRY(out.beacons, read_beacons(in));
   DAYMARK_TRY(out.expected, read_hashes(in));
@@ -266,17 +260,13 @@ Result<Challenge> parse_challenge(ByteView file) {
 
 std::vector<Byte> print_challenge(const Challenge& challenge) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, challenge.image ? image_challenge_form : challenge_form);
+    (challenge.image ? image_challenge_form : challenge_form).open(out);
     out.put_text(challenge.title);
     out.put_bytes(challenge.number);
     out.put_unsigned(static_cast<std::uint64_t>(challenge.from.value));
     out.put_unsigned(static_cast<std::uint64_t>(challenge.until.value));
-    out.open_array(challenge.halls.size());
-    for (const Site& site : challenge.halls)
-      put_site(out, site);
-    out.open_array(challenge.beacons.size());
-    for (const ListeningBeacon& beacon : challenge.beacons)
-      put_beacon(out, beacon);
+    cbor::put_list(out, challenge.halls, put_site);
+    cbor::put_list(out, challenge.beacons, put_beacon);
     put_hashes(out, challenge.expected);
     if (challenge.image) put_image_requirement(out, *challenge.image);
   });
@@ -284,18 +274,14 @@ std::vector<Byte> print_challenge(const Challenge& challenge) {
 
 Result<ExpectedList> parse_expected(ByteView file) {
   cbor::Reader in(file);
-  const internal::FileFormat& form = form_of_list_file(file);
-  DAYMARK_CHECK(internal::enter_file(in, form));
+  const cbor::FileFormat& form = form_of_list_file(file);
+  DAYMARK_CHECK(form.enter(in));
   ExpectedList out;
   DAYMARK_TRY(out.salt, in.read_array_of_bytes<sizeof out.salt>());
-  DAYMARK_TRY(const std::size_t count, in.enter_array(expected_max, field::stocktake_accelerator));
-  for (std::size_t i = 0; i < count; ++i) {
-    DAYMARK_TRY(ExpectedAccelerator one, read_accelerator(in));
-    out.accelerators.push_back(std::move(one));
-  }
+  DAYMARK_TRY(out.accelerators,
+              cbor::read_list(in, expected_max, read_accelerator, field::stocktake_accelerator));
   if (form.items >= list_with_skipped_form.items) {
-    DAYMARK_TRY(const std::uint64_t skipped, in.read_unsigned_up_to(UINT32_MAX));
-    out.skipped_rows = static_cast<std::uint32_t>(skipped);
+    DAYMARK_TRY(out.skipped_rows, cbor::read_as<std::uint32_t>(in, UINT32_MAX));
   }
   if (form.items >= list_with_mapping_form.items) {
     DAYMARK_TRY(out.mapping, in.read_text(mapping_size_max));
@@ -311,8 +297,8 @@ Result<ExpectedList> parse_expected(ByteView file) {
 
 std::vector<Byte> print_expected(const ExpectedList& list) {
   return cbor::encode([&](cbor::Writer& out) {
-    const internal::FileFormat& form = shortest_form_of(list);
-    internal::open_file(out, form);
+    const cbor::FileFormat& form = shortest_form_of(list);
+    form.open(out);
     out.put_bytes(list.salt);
     out.open_array(list.accelerators.size());
     for (const ExpectedAccelerator& one : list.accelerators) {
@@ -327,12 +313,11 @@ std::vector<Byte> print_expected(const ExpectedList& list) {
 }
 
 bool is_challenge_file(ByteView file) {
-  return internal::begins_as(file, challenge_form) ||
-         internal::begins_as(file, image_challenge_form);
+  return challenge_form.matches(file) || image_challenge_form.matches(file);
 }
 
 bool is_expected_file(ByteView file) {
-  return internal::begins_as(file, form_of_list_file(file));
+  return form_of_list_file(file).matches(file);
 }
 
 }  // namespace daymark::stocktake

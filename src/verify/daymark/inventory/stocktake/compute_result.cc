@@ -2,7 +2,7 @@
 
 #include <limits>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
@@ -11,7 +11,8 @@ namespace daymark::stocktake {
 
 namespace {
 
-constexpr internal::FileFormat compute_result_form{"daymark-compute-result-v1", 3};
+constexpr cbor::FileFormat compute_result_form{"daymark-compute-result-v1", 3,
+                                               errc::stocktake_form};
 constexpr std::size_t compute_result_items = 8;
 constexpr std::size_t compute_text_max = 128;
 
@@ -41,16 +42,15 @@ std::vector<Byte> print_compute_result(const ComputeResult& result, const Digest
       cbor::encode([&](cbor::Writer& out) { put_compute_result(out, result); });
   const std::array<ByteView, 2> tagged{bytes_of(compute_result_form.magic), content};
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, compute_result_form);
+    compute_result_form.open(out);
     put_compute_result(out, result);
     out.put_bytes(crypto::hmac_sha256(list_salt, tagged));
   });
 }
 
 Result<ComputeResult> parse_compute_result(ByteView file) {
-  constexpr std::int64_t end_of_year_9999 = 253'402'300'799'999;
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, compute_result_form));
+  DAYMARK_CHECK(compute_result_form.enter(in));
   DAYMARK_CHECK(in.enter_array_of(compute_result_items));
   ComputeResult out;
   DAYMARK_TRY(out.challenge, in.read_array_of_bytes<sizeof(Digest)>());
@@ -60,14 +60,14 @@ Result<ComputeResult> parse_compute_result(ByteView file) {
   DAYMARK_TRY(out.chips_claimed, read_up_to<std::uint32_t>(in));
   DAYMARK_TRY(out.chips_shown, read_up_to(in, out.chips_claimed));
   DAYMARK_TRY(out.elapsed_ms, in.read_unsigned());
-  DAYMARK_TRY(out.time.value, read_up_to(in, end_of_year_9999));
+  DAYMARK_TRY(out.time.value, read_up_to(in, std::int64_t{cbor::unix_millis_max}));
   DAYMARK_CHECK(in.read_array_of_bytes<sizeof(Digest)>());
   DAYMARK_CHECK(in.expect_end());
   return out;
 }
 
 bool is_compute_result_file(ByteView file) {
-  return internal::begins_as(file, compute_result_form);
+  return compute_result_form.matches(file);
 }
 
 }  // namespace daymark::stocktake

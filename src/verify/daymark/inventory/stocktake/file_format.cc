@@ -2,7 +2,6 @@
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/errors.h"
-#include "daymark/inventory/stocktake/file_format_internal.h"
 
 namespace daymark::stocktake::internal {
 
@@ -16,22 +15,6 @@ bool is_control(std::string_view text) {
 }
 
 }  // namespace
-
-bool begins_as(ByteView file, const FileFormat& form) {
-  cbor::Reader in(file);
-  return enter_file(in, form).has_value();
-}
-
-Result<void> enter_file(cbor::Reader& in, const FileFormat& form) {
-  if (!in.enter_array_of(form.items)) return fail(errc::stocktake_form);
-  const auto magic = in.read_text(form.magic.size());
-  return magic && *magic == form.magic ? ok() : fail(errc::stocktake_form);
-}
-
-void open_file(cbor::Writer& out, const FileFormat& form) {
-  out.open_array(form.items);
-  out.put_text(form.magic);
-}
 
 bool is_plain_text(std::string_view text) {
   for (std::size_t at = 0; at < text.size(); ++at) {

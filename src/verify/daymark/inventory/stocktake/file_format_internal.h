@@ -1,28 +1,13 @@
-// Helpers that all stocktake file formats share: the file header and text fields.
+// The text fields that all stocktake file formats share.
 #pragma once
 
 #include <string>
 #include <string_view>
 
-#include "daymark/base/bytes.h"
 #include "daymark/base/result.h"
 #include "daymark/cbor/reader.h"
-#include "daymark/cbor/writer.h"
 
 namespace daymark::stocktake::internal {
-
-/// A file is a CBOR array of `items` elements, the first of which is `magic`.
-struct FileFormat {
-  std::string_view magic;
-  std::size_t items;
-};
-
-/// Reads only the first bytes of the file.
-[[nodiscard]] bool begins_as(ByteView file, const FileFormat& form);
-
-/// Errors: errc::stocktake_form.
-[[nodiscard]] Result<void> enter_file(cbor::Reader& in, const FileFormat& form);
-void open_file(cbor::Writer& out, const FileFormat& form);
 
 /// True if the text has no control characters. This is a rule of the stored formats, so it must not
 /// become as strict as is_safe_text.

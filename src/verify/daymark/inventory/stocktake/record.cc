@@ -9,8 +9,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/text.h"
-#include "daymark/cbor/encode.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
@@ -19,7 +18,7 @@ namespace daymark::stocktake {
 
 namespace {
 
-constexpr internal::FileFormat record_form{"daymark-stocktake-record-v1", 4};
+constexpr cbor::FileFormat record_form{"daymark-stocktake-record-v1", 4, errc::stocktake_form};
 constexpr std::size_t how_items = 4;
 constexpr std::size_t answers_most = 1'000'000;
 constexpr std::size_t challenges_most = 1024;
@@ -27,24 +26,18 @@ constexpr std::size_t tpm_keys_most = 1'000'000;
 constexpr std::size_t answer_name_max = 4096;
 constexpr std::uint64_t as_of_most = std::numeric_limits<std::int64_t>::max();
 
-std::vector<Byte> kept_bytes(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
 void put_how(cbor::Writer& out, const RecordHead& head) {
   out.open_array(head.tpm_authorities.empty() ? how_items : how_items + 1);
   out.put_unsigned(static_cast<std::uint64_t>(head.as_of.value));
   out.put_bool(head.rehearsal);
-  out.open_array(head.tpm_keys.size());
-  for (const std::vector<Byte>& key : head.tpm_keys)
-    out.put_bytes(key);
+  cbor::put_byte_strings(out, head.tpm_keys);
   head.before.empty() ? out.put_null() : out.put_text(head.before);
   if (!head.tpm_authorities.empty()) out.put_bytes(bytes_of(head.tpm_authorities));
 }
 
 std::vector<Byte> print_head(const RecordHead& head, std::size_t answers) {
   return cbor::encode([&](cbor::Writer& out) {
-    internal::open_file(out, record_form);
+    record_form.open(out);
     put_how(out, head);
     out.open_array(head.challenges.size());
     for (const ChallengeFiles& one : head.challenges) {
@@ -67,17 +60,10 @@ std::vector<Byte> print_answer_head(const std::string& name, ByteView answer) {
 Result<void> read_how(cbor::Reader& in, RecordHead& out) {
   DAYMARK_TRY(const std::size_t items, in.enter_array(how_items + 1));
   if (items < how_items) return fail(errc::stocktake_record, no_field, in.offset());
-  DAYMARK_TRY(const std::uint64_t as_of, in.read_unsigned_up_to(as_of_most));
-  out.as_of.value = static_cast<std::int64_t>(as_of);
+  DAYMARK_TRY(out.as_of.value, cbor::read_as<std::int64_t>(in, as_of_most));
   DAYMARK_TRY(out.rehearsal, in.read_bool());
-  DAYMARK_TRY(const std::size_t keys, in.enter_array(tpm_keys_most));
-  for (std::size_t i = 0; i < keys; ++i) {
-    DAYMARK_TRY(const ByteView key, in.read_bytes(1, evidence_size_max));
-    out.tpm_keys.push_back(kept_bytes(key));
-  }
-  if (in.next_is_null()) {
-    DAYMARK_CHECK(in.read_null());
-  } else {
+  DAYMARK_TRY(out.tpm_keys, cbor::read_byte_strings(in, tpm_keys_most, evidence_size_max));
+  if (!cbor::skip_null(in)) {
     DAYMARK_TRY(out.before, in.read_text(record_size_max));
   }
   if (items == how_items) return ok();
@@ -88,7 +74,7 @@ Result<void> read_how(cbor::Reader& in, RecordHead& out) {
 
 Result<Record> read_record(ByteView file) {
   cbor::Reader in(file);
-  DAYMARK_CHECK(internal::enter_file(in, record_form));
+  DAYMARK_CHECK(record_form.enter(in));
   Record out;
   DAYMARK_CHECK(read_how(in, out.head));
   DAYMARK_TRY(const std::size_t challenges, in.enter_array(challenges_most));
@@ -96,7 +82,7 @@ Result<Record> read_record(ByteView file) {
     DAYMARK_CHECK(in.enter_array_of(2));
     DAYMARK_TRY(const ByteView challenge, in.read_bytes(1, record_size_max));
     DAYMARK_TRY(const ByteView list, in.read_bytes(1, record_size_max));
-    out.head.challenges.push_back({kept_bytes(challenge), kept_bytes(list)});
+    out.head.challenges.push_back({cbor::owned(challenge), cbor::owned(list)});
   }
   DAYMARK_TRY(const std::size_t answers, in.enter_array(answers_most));
   for (std::size_t i = 0; i < answers; ++i) {
@@ -129,7 +115,7 @@ std::vector<Byte> print_record(const Record& record) {
 }
 
 bool is_record_file(ByteView file) {
-  return internal::begins_as(file, record_form);
+  return record_form.matches(file);
 }
 
 std::string printable_name(std::string_view name) {

@@ -1,8 +1,7 @@
 #include "daymark/usage/billing/collection.h"
 
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
-#include "daymark/cbor/reader.h"
+#include "daymark/cbor/items.h"
 #include "daymark/cbor/sign.h"
 #include "daymark/order/errors.h"
 
@@ -31,9 +30,7 @@ Result<Collection> parse_collection(ByteView message) {
   DAYMARK_CHECK(in.enter_array_of(3));
   DAYMARK_TRY(out.fleet.bytes, in.read_array_of_bytes<FleetId::size>());
   DAYMARK_TRY(out.issued.value, in.read_integer());
-  if (in.next_is_null()) {
-    DAYMARK_CHECK(in.read_null());
-  } else {
+  if (!cbor::skip_null(in)) {
     DAYMARK_TRY(out.reader.emplace().bytes, in.read_array_of_bytes<32>());
   }
   DAYMARK_CHECK(in.expect_end());

@@ -8,8 +8,8 @@
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/format.h"
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/charter.h"
 
 namespace daymark::billing {
@@ -20,8 +20,7 @@ constexpr std::size_t member_text_max = 256;
 constexpr std::size_t order_part_max = std::size_t{32} << 10U;
 
 Result<std::int64_t> read_milliseconds(cbor::Reader& in) {
-  DAYMARK_TRY(const std::uint64_t value, in.read_unsigned_up_to(INT64_MAX));
-  return static_cast<std::int64_t>(value);
+  return cbor::read_as<std::int64_t>(in, INT64_MAX);
 }
 
 Result<governor::OrderParts> read_order_part(cbor::Reader& in) {
@@ -197,9 +196,7 @@ Result<Member> parse_member(ByteView encoded) {
   DAYMARK_TRY(out.joined.value, read_milliseconds(in));
   DAYMARK_TRY(out.left.value, read_milliseconds(in));
   for (auto* const order : {&out.enrolment, &out.departure}) {
-    if (in.next_is_null()) {
-      DAYMARK_CHECK(in.read_null());
-    } else {
+    if (!cbor::skip_null(in)) {
       DAYMARK_TRY(*order, read_order_part(in));
     }
   }

@@ -1,7 +1,7 @@
 #include "daymark/usage/billing/proof_format.h"
 
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
+#include "daymark/cbor/items.h"
 
 namespace daymark::billing {
 
@@ -25,9 +25,7 @@ void put_content(const ProofGpu& gpu, cbor::Writer& out) {
     for (const ByteView part : {day.head, day.attestation, day.labels, day.hours})
       out.put_bytes(part);
   }
-  if (!gpu.excerpts.empty()) out.open_array(gpu.excerpts.size());
-  for (const ByteView excerpt : gpu.excerpts)
-    out.put_bytes(excerpt);
+  if (!gpu.excerpts.empty()) cbor::put_byte_strings(out, gpu.excerpts);
 }
 
 void put_content(const HiddenGpu& gpu, cbor::Writer& out) {
@@ -45,9 +43,7 @@ Result<ProofItem> read_header_item(cbor::Reader& in) {
   DAYMARK_CHECK(in.enter_array_of(3));
   DAYMARK_TRY(out.scope, in.read_bytes(1, proof_item_max));
   DAYMARK_TRY(out.charters, in.read_bytes(1, proof_item_max));
-  if (in.next_is_null()) {
-    DAYMARK_CHECK(in.read_null());
-  } else {
+  if (!cbor::skip_null(in)) {
     DAYMARK_TRY(out.account, in.read_text(label_text_max));
   }
   return out;

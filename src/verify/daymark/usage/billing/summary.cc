@@ -6,8 +6,8 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
+#include "daymark/cbor/items.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/ledger/errors.h"
 #include "daymark/usage/accounting_errors.h"
@@ -156,8 +156,7 @@ Result<Share> read_share(cbor::Reader& in, const TimeRange& hour, std::size_t la
     DAYMARK_TRY(out.hidden, in.read_array_of_bytes<sizeof(Digest)>());
     return out;
   }
-  DAYMARK_TRY(const std::uint64_t job, in.read_unsigned_up_to(labels));
-  out.job = static_cast<std::uint32_t>(job);
+  DAYMARK_TRY(out.job, cbor::read_as<std::uint32_t>(in, labels));
   for (std::uint64_t* const amount : {&use.joules, &use.ops_low, &use.ops_high}) {
     DAYMARK_TRY(*amount, in.read_unsigned_up_to(share_amount_max));
   }
@@ -272,8 +271,7 @@ Result<HashedHead> parse_head(ByteView encoded) {
   DAYMARK_TRY(const std::uint64_t version, in.read_unsigned());
   if (version != summary_version) return fail(errc::ledger_version);
   DAYMARK_TRY(out.chip.bytes, in.read_array_of_bytes<ChipId::size>());
-  DAYMARK_TRY(const std::uint64_t day, in.read_unsigned_up_to(day_max));
-  out.day = static_cast<Day>(day);
+  DAYMARK_TRY(out.day, cbor::read_as<Day>(in, day_max));
   UnixMillis done = range_of_day(out.day).start;
   DAYMARK_TRY(const Millis until, read_span(in, days(1)));
   out.until = done + until;
@@ -317,11 +315,7 @@ Result<Hours> parse_hours(ByteView encoded, Day day, std::size_t labels) {
 std::vector<Byte> print_summary(const Summary& summary) {
   const std::array parts{print_head(summary.head), print_labels(summary.labels),
                          print_hours(summary.hours, summary.head.day)};
-  return cbor::encode([&](cbor::Writer& out) {
-    out.open_array(parts.size());
-    for (const std::vector<Byte>& part : parts)
-      out.put_bytes(part);
-  });
+  return cbor::encode([&](cbor::Writer& out) { cbor::put_byte_strings(out, parts); });
 }
 
 Result<Summary> parse_summary(ByteView encoded) {

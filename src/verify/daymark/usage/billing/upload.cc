@@ -2,8 +2,8 @@
 
 #include <memory>
 
-#include "daymark/cbor/encode.h"
 #include "daymark/cbor/errors.h"
+#include "daymark/cbor/items.h"
 #include "daymark/governor/documents.h"
 #include "daymark/ledger/errors.h"
 #include "daymark/usage/accounting_errors.h"
@@ -54,9 +54,7 @@ std::vector<Byte> print_upload(const Summary& summary, ByteView attestation,
     out.open_array(6);
     out.put_bytes(head);
     out.put_bytes(attestation);
-    out.open_array(labels.size());
-    for (const Digest& label : labels)
-      out.put_bytes(label);
+    cbor::put_byte_strings(out, labels);
     out.put_bytes(hours);
     out.put_bytes(sealed.keys.front());
     out.put_bytes(sealed.box);
@@ -71,10 +69,7 @@ Result<Upload> parse_upload(ByteView encoded) {
   DAYMARK_TRY(out.encoded_head, in.read_bytes(1, encoded.size()));
   DAYMARK_TRY(out.head, parse_head(out.encoded_head));
   DAYMARK_TRY(out.attestation, in.read_bytes(1, governor::document_size_max));
-  DAYMARK_TRY(const std::size_t labels, in.enter_array(labels_max));
-  for (std::size_t i = 0; i < labels; ++i) {
-    DAYMARK_TRY(out.labels.emplace_back(), in.read_array_of_bytes<sizeof(Digest)>());
-  }
+  DAYMARK_TRY(out.labels, cbor::read_list(in, labels_max, cbor::read_hash));
   for (ByteView* const part : {&out.hours, &out.sealed_key, &out.sealed_labels}) {
     DAYMARK_TRY(*part, in.read_bytes(1, encoded.size()));
   }

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "daymark/cbor/encode.h"
+#include "daymark/cbor/items.h"
 #include "daymark/evidence/tpm/tpm_activation.h"
 #include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -20,15 +20,8 @@ Result<void> read_pcr_array(cbor::Reader& in, std::span<Digest> out) {
   return ok();
 }
 
-void put_pcr_array(cbor::Writer& out, std::span<const Digest> values) {
-  out.open_array(values.size());
-  for (const Digest& value : values)
-    out.put_bytes(value);
-}
-
 Result<std::vector<Byte>> read_tpm_bytes(cbor::Reader& in, std::size_t most) {
-  DAYMARK_TRY(const ByteView bytes, in.read_bytes(0, most, field::stocktake_tpm));
-  return std::vector<Byte>(bytes.begin(), bytes.end());
+  return cbor::read_owned(in, 0, most, field::stocktake_tpm);
 }
 
 Result<ListedMachine> read_listed_machine(cbor::Reader& in) {
@@ -83,9 +76,7 @@ Result<ImageRequirement> read_image_requirement(cbor::Reader& in) {
 void put_image_requirement(cbor::Writer& out, const ImageRequirement& requirement) {
   out.open_array(3);
   out.put_bytes(requirement.collector.bytes);
-  out.open_array(requirement.approved.size());
-  for (const ImagePcrs& image : requirement.approved)
-    put_pcr_array(out, image);
+  cbor::put_list(out, requirement.approved, cbor::put_byte_strings<ImagePcrs>);
   out.put_bytes(requirement.list);
 }
 
@@ -113,10 +104,8 @@ void put_machine_list(cbor::Writer& out, const MachineList& machines) {
     out.put_bytes(one.endorsement_key);
     for (const std::string* const text : {&one.name, &one.site, &one.inspected})
       out.put_text(*text);
-    put_pcr_array(out, one.firmware);
-    out.open_array(one.rows.size());
-    for (const std::string& row : one.rows)
-      out.put_text(row);
+    cbor::put_byte_strings(out, one.firmware);
+    cbor::put_list(out, one.rows, &cbor::Writer::put_text);
   }
 }
 
@@ -136,8 +125,8 @@ void put_boot_evidence(cbor::Writer& out, const BootEvidence& boot) {
   out.put_bytes(boot.activation);
   out.put_bytes(boot.quote.attest);
   out.put_bytes(boot.quote.signature);
-  put_pcr_array(out, boot.firmware);
-  put_pcr_array(out, boot.image);
+  cbor::put_byte_strings(out, boot.firmware);
+  cbor::put_byte_strings(out, boot.image);
 }
 
 Result<CredentialRequest> parse_credential_request(ByteView message) {
