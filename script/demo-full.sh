@@ -29,12 +29,12 @@ say granted "All eight GPUs are enrolled. The maker vouches for each one, the ow
 evidence=data/evidence/nvidia/h100-550.90.07
 verdict_of granted "GPU 1 presents an attestation report recorded from a real H100. It verifies as of August 2025, but nothing ties it to this simulated GPU." \
   "加速卡 1 出示真实 H100 的录制报告；截至 2025 年 8 月属实，但不与此模拟加速卡绑定。" "加速卡 1 出示真實 H100 的錄製報告；截至 2025 年 8 月屬實，但不與此模擬加速卡綁定。" \
-  evidence verify "$evidence/report.hex" --chain "$evidence/chain.pem" --as-of 2025-08-21T12:00:00Z
+  verify evidence "$evidence/report.hex" --chain "$evidence/chain.pem" --as-of 2025-08-21T12:00:00Z
 verdict_of granted "Measured round-trip times prove that a cloud server is within 500 km of Singapore." "实测往返时延证明一台云服务器距新加坡不超过 500 公里。" "實測往返時延證明一台雲端伺服器距新加坡不超過 500 公里。" \
   locate --nodes data/rtt/cloud/nodes.csv --rtt data/rtt/cloud/rtt.csv --target aws:ap-southeast-1 --near 1.35,103.82 --within 500 --svg "$out/map.svg"
 verdict_of note "Telemetry from a real training run gives GPU time, energy, and lower and upper bounds on the number of operations." "真实训练的遥测数据换算为加速卡时间、焦耳和带上下界的运算量。" "真實訓練的遙測資料換算為加速卡時間、焦耳和帶上下界的運算量。" \
-  usage account data/telemetry/h100_nanogpt_baseline.csv --chip h100-sxm
-command_of note "The specifications of two supernodes are recomputed from their components." "由部件重新计算两台超节点。" "由零件重新計算兩台超節點。" catalog check cm384 nvl72
+  usage telemetry data/telemetry/h100_nanogpt_baseline.csv --gpu-model h100-sxm
+command_of note "The specifications of two supernodes are recomputed from their components." "由部件重新计算两台超节点。" "由零件重新計算兩台超節點。" gpu catalog check cm384 nvl72
 [ $firmware_chip = 0 ] || kill_machine $firmware_chip
 
 advance 1
@@ -95,7 +95,7 @@ transfer_chip 7
 chip_says note "GPU 7 is transferred to another owner. Both owners signed the transfer." "加速卡 7 转移给另一所有者：双方均已签署。" "加速卡 7 轉移給另一所有者：雙方均已簽署。" 7
 
 as auditor command_of note "The custody record of GPU 7 lists every order with its proof." "加速卡 7 的保管记录：每条指令及其证明。" "加速卡 7 的保管記錄：每條指令及其證明。" \
-  chip show "${id_of[7]}" --authority "$authority" --charter "$work/fleet.charter"
+  gpu show "${id_of[7]}" --authority "$authority" --charter "$work/fleet.charter"
 advance 1
 wait_state 6 licensed
 life_of_order 6

@@ -129,9 +129,9 @@ verdict_of() { # the same with the verdict's JSON beside it
 }
 chip_says() { # tone en 简 繁 CHIP
   local output json
-  output=$(as auditor dm why "${id_of[$5]}" --governor "$work/g$5.sock" --authority "$authority" 2>&1) || true
-  json=$(dm why "${id_of[$5]}" --governor "$work/g$5.sock" --json 2>/dev/null) || true
-  step "$1" "$2" "$3" "$4" "daymark why ${id_of[$5]}" "$output" \
+  output=$(as auditor dm gpu why "${id_of[$5]}" --governor "$work/g$5.sock" --authority "$authority" 2>&1) || true
+  json=$(dm gpu why "${id_of[$5]}" --governor "$work/g$5.sock" --json 2>/dev/null) || true
+  step "$1" "$2" "$3" "$4" "daymark gpu why ${id_of[$5]}" "$output" \
     "$(jq -c '[{verdict:.state,reason:{name:(.reason//""),text:""},level:"L1",as_of:(.clock.latest//"")}]' <<<"${json:-{\}}")"
 }
 
@@ -140,7 +140,7 @@ make_keys() {
   local name
   for name in owner owner-spare maker maker-spare regulator-a regulator-a-spare regulator-b regulator-b-spare authority \
     authority-spare second-owner second-spare log.example "${witness_names[@]}" "${mirror_names[@]:1}" "${beacon_names[@]}"; do
-    daymark keygen "$name" --out "$work/keys" --json >"$work/$name.json"
+    daymark charter keygen "$name" --out "$work/keys" --json >"$work/$name.json"
   done
 }
 free_base() { # a range of 40 ports that nobody listens at, below those that the kernel hands out (32768)
@@ -211,8 +211,8 @@ wait_for() { # COMMAND… : until it works
 start_witness() { # INDEX
   local name=${witness_names[$1]} extra=()
   [ "$1" = 0 ] || extra=(--mirror-key "$work/keys/${mirror_names[$1]}.key" --log-url "$authority")
-  spawn "$name" daymark --clock-file "$work/clock" witness serve --key "$work/keys/$name.key" --dir "$work/$name" \
-    --log "$(jq -r .log_vkey "$work/log.example.json")" --port $((port + 1 + $1)) "${extra[@]}"
+  spawn "$name" daymark --clock-file "$work/clock" service witness --key "$work/keys/$name.key" --data-dir "$work/$name" \
+    --log "$(jq -r .log_vkey "$work/log.example.json")" --listen $((port + 1 + $1)) "${extra[@]}"
   wait_for curl -sf "http://127.0.0.1:$((port + 1 + $1))/healthz"
 }
 start_witnesses() { local i; for i in 0 1 2; do start_witness "$i"; done; }
@@ -222,7 +222,7 @@ grant() { # ROLE [CHIP]: once
   local file=$work/credentials/$1${2:+-$2}
   [ ! -e "$file" ] || return 0
   mkdir -p "$work/credentials"
-  dm authority grant --dir "$work/authority" --role "$1" ${2:+--chip "$2"} --out "$file" >/dev/null
+  dm fleet grant --data-dir "$work/authority" --role "$1" ${2:+--gpu "$2"} --out "$file" >/dev/null
   (umask 077 && sed 's/^/Authorization: Bearer /' "$file" >"$file.header")
 }
 as() { DAYMARK_CREDENTIAL=$work/credentials/$1 "${@:2}"; } # ROLE COMMAND…
@@ -231,15 +231,15 @@ start_authority() {
   grant operator
   grant signer
   grant auditor
-  spawn authority daymark --clock-file "$work/clock" authority serve --dir "$work/authority" --charter "$work/fleet.charter" \
-    --log-key "$work/keys/log.example.key" --port "$port"
+  spawn authority daymark --clock-file "$work/clock" service authority --data-dir "$work/authority" --charter "$work/fleet.charter" \
+    --log-key "$work/keys/log.example.key" --listen "$port"
   wait_for curl -sf "$authority/healthz"
 }
 start_beacon() { # INDEX EXTRA…
   local i=$1 name=${beacon_names[$1]} place
   shift
   place=$(jq -r ".beacons[$i] | \"\(.lat),\(.lon)\"" "$work/fleet.json")
-  spawn "$name" daymark --clock-file "$work/clock" beacon serve --key "$work/keys/$name.key" --place "$place" \
+  spawn "$name" daymark --clock-file "$work/clock" service beacon --key "$work/keys/$name.key" --location "$place" \
     --listen "127.0.0.1:$((port + 10 + i))" "$@"
 }
 rtt_of() { awk -F, -v s="$1" -v d="$2" '$1==s && $2==d {print $3}' data/rtt/cloud/rtt.csv; }
@@ -249,7 +249,7 @@ start_relay() { # NAME FIRST_PORT SITE
     pairs+=("{\"listen\":\"127.0.0.1:$(($2 + i))\",\"target\":\"127.0.0.1:$((port + 10 + i))\",\"rtt_ms\":$(rtt_of "${beacon_nodes[$i]}" "$3")}")
   done
   (IFS=,; echo "[${pairs[*]}]") >"$work/$1.pairs"
-  spawn "$1" daymark beacon relay "$work/$1.pairs"
+  spawn "$1" daymark simulate distance "$work/$1.pairs"
 }
 start_log_side() {
   title "Starting an authority, three witnesses (two are also mirrors) and four beacons with recorded network delays"
@@ -279,7 +279,7 @@ start_chips() { # COUNT
 start_governor() { # CHIP
   local how=()
   [ "$1" != "$firmware_chip" ] || how=(--firmware "$image")
-  spawn "governor$1" daymark --clock-file "$work/clock" governor run --dir "$work/g$1" --socket "$work/g$1.sock" --maker "$work/keys/maker.pub" "${how[@]}"
+  spawn "governor$1" daymark --clock-file "$work/clock" service governor --data-dir "$work/g$1" --socket "$work/g$1.sock" --maker "$work/keys/maker.pub" "${how[@]}"
 }
 kill_machine() { # CHIP: its machine ends without warning and starts again from its flash
   local before after
@@ -292,7 +292,7 @@ kill_machine() { # CHIP: its machine ends without warning and starts again from 
   [ "$before" = "$after" ] || { echo "demo: GPU $1 was $before before the restart and is $after after it" >&2; exit 3; }
   step note "The governor of GPU $1 runs as firmware in QEMU. It is killed and restarted, and keeps its identity and state." \
     "加速卡 $1 是在独立机器（QEMU）中运行的治理器固件。被强行终止并重新启动后，其状态不变。" \
-    "加速卡 $1 是在獨立機器（QEMU）中執行的治理器韌體。被強行終止並重新啟動後，其狀態不變。" "kill -KILL; daymark governor run --firmware" "$after"
+    "加速卡 $1 是在獨立機器（QEMU）中執行的治理器韌體。被強行終止並重新啟動後，其狀態不變。" "kill -KILL; daymark service governor --firmware" "$after"
 }
 start_agent() { # CHIP EXTRA…
   local i=$1 first=$((port + 20)) chip beacon beacons=()
@@ -301,7 +301,7 @@ start_agent() { # CHIP EXTRA…
   for beacon in "${!beacon_names[@]}"; do beacons+=(--beacon "127.0.0.1:$((first + beacon))"); done
   chip=$(daymark status --governor "$work/g$i.sock" --json | jq -r .chip)
   grant agent "$chip"
-  spawn "agent$i" daymark --clock-file "$work/clock" agent run --governor "$work/g$i.sock" --authority "$authority" \
+  spawn "agent$i" daymark --clock-file "$work/clock" service agent --governor "$work/g$i.sock" --authority "$authority" \
     --credential "$work/credentials/agent-$chip" --state "$work/state$i.json" --outbox "$work/outbox$i" \
     "${beacons[@]}" --renewal 3h --ranging 1h "$@"
 }
@@ -314,7 +314,7 @@ feed_meter() { # CHIP RECORDING: its agent starts again, with a meter
 enrol_all() {
   local i
   for i in "${chips[@]}"; do
-    id_of[$i]=$(as operator dm chip enroll --governor "$work/g$i.sock" --authority "$authority" --maker-key "$work/keys/maker.key" \
+    id_of[$i]=$(as operator dm gpu enroll --governor "$work/g$i.sock" --authority "$authority" --maker-key "$work/keys/maker.key" \
       --owner-key "$work/keys/owner.key" --key "$work/keys/owner.key" --key "$work/keys/authority.key" \
       --serial "sim-$i" --json | jq -r .chip)
   done
@@ -344,7 +344,7 @@ start_workloads() {
   local i
   for i in "${chips[@]}"; do
     wait_state "$i" licensed
-    daymark --clock-file "$work/clock" gate run --governor "$work/g$i.sock" --programs "$work/programs.cbor" --log "$work/gate$i.jsonl" \
+    daymark --clock-file "$work/clock" gate run --governor "$work/g$i.sock" --programs "$work/programs.cbor" --event-file "$work/gate$i.jsonl" \
       --drain 300ms -- workload "$work/progress$i" >>"$work/gate$i.log" 2>&1 &
     gate_of[$i]=$!
   done
@@ -387,7 +387,7 @@ submitted() { # en 简 繁 FILE tone
 }
 suspend() { # CHIP REASON LENGTH PARTY…
   local chip=$1
-  as signer dm order draft suspend --authority "$authority" --chip "${id_of[$1]}" --reason "$2" --for "$3" --out "$work/suspend$1.order" >/dev/null
+  as signer dm order draft suspend --authority "$authority" --gpu "${id_of[$1]}" --reason "$2" --for "$3" --out "$work/suspend$1.order" >/dev/null
   signed "$work/suspend$chip.order" "${@:4}"
   submitted "A suspension of GPU $chip is signed (${*:4}) and published in the log." "对加速卡 $chip 的暂停指令由 ${*:4} 签署，进入日志。" \
     "對加速卡 $chip 的暫停指令由 ${*:4} 簽署，進入日誌。" "$work/suspend$chip.order" restriction
@@ -408,20 +408,20 @@ life_of_order() { # CHIP: its suspension, as the authority tells it
 }
 emergency() { # CHIP: two of the charter's emergency hours, by the owner alone
   local output
-  output=$(dm chip emergency --governor "$work/g$1.sock" --key "$work/keys/owner.key" --for 2h --text "issuing stopped" 2>&1)
+  output=$(dm gpu emergency --governor "$work/g$1.sock" --key "$work/keys/owner.key" --for 2h --reason "issuing stopped" 2>&1)
   step granted "The owner gives GPU $1 two of the emergency hours that the charter allows. No other signature is needed, and the GPU's attestations report the use." \
     "所有者当场授予加速卡 $1 章程所定紧急时间中的两小时；证明中会予以报告。" "所有者當場授予加速卡 $1 章程所定緊急時間中的兩小時；證明中會予以報告。" \
-    "daymark chip emergency --for 2h" "$output"
+    "daymark gpu emergency --for 2h" "$output"
   wait_state "$1" grace
 }
 resume() { # CHIP REASON PARTY…
-  as signer dm order draft resume --authority "$authority" --chip "${id_of[$1]}" --reason "$2" --out "$work/resume$1.order" >/dev/null
+  as signer dm order draft resume --authority "$authority" --gpu "${id_of[$1]}" --reason "$2" --out "$work/resume$1.order" >/dev/null
   signed "$work/resume$1.order" "${@:3}"
   submitted "While every witness is down, a resume order for GPU $1 is signed (${*:3}) and submitted." "所有见证人均已停用；${*:3} 恢复加速卡 $1。" "所有見證人均已停用；${*:3} 恢復加速卡 $1。" \
     "$work/resume$1.order" granted
 }
 transfer_chip() { # CHIP
-  as signer dm order draft transfer --authority "$authority" --chip "${id_of[$1]}" --new-charter "$work/second.charter" \
+  as signer dm order draft transfer --authority "$authority" --gpu "${id_of[$1]}" --new-charter "$work/second.charter" \
     --new-owner-key "$work/keys/second-owner.key" --out "$work/transfer.order" >/dev/null
   signed "$work/transfer.order" owner regulator-a
   submitted "The transfer of GPU $1 is published in the log. It takes effect after the notice period." "加速卡 $1 的转移指令进入日志；公示期后生效。" \
@@ -440,31 +440,31 @@ attacked() { # en 简 繁 COMMAND… : must be refused (exit 0 of redteam, or a 
     "$(jq -c '[{verdict:"refused",reason:(.reason // .error),level:"L1"}]' <<<"$json")"
 }
 attack_quorum() {
-  as signer dm order draft suspend --authority "$authority" --chip "${id_of[4]}" --reason secret --for 48h --out "$work/secret.order" >/dev/null
+  as signer dm order draft suspend --authority "$authority" --gpu "${id_of[4]}" --reason secret --for 48h --out "$work/secret.order" >/dev/null
   signed "$work/secret.order" regulator-a authority
   attacked "One regulator and the authority sign a suspension of GPU 4. The GPU checks the signatures itself and refuses, because they are not a quorum." \
     "一个监管方与管理机构签署停用加速卡 4：加速卡自行核对签名，因未达到签名门限而拒绝。" "一個監管方與管理機構簽署停用加速卡 4：加速卡自行核對簽章，因未達到簽章門檻而拒絕。" \
-    redteam hand-over "$work/secret.order" --governor "$work/g4.sock"
+    simulate attacks hand-over "$work/secret.order" --governor "$work/g4.sock"
 }
 attack_unlogged() {
-  as signer dm order draft suspend --authority "$authority" --chip "${id_of[4]}" --reason secret --for 48h --out "$work/coerced.order" >/dev/null
+  as signer dm order draft suspend --authority "$authority" --gpu "${id_of[4]}" --reason secret --for 48h --out "$work/coerced.order" >/dev/null
   signed "$work/coerced.order" regulator-a regulator-b
   attacked "A full quorum is coerced into signing a secret suspension. The GPU refuses it, because it is not in the log." \
     "即使胁迫签署方达到签名门限，未进入日志的指令也不具约束力。" "即使脅迫簽署方達到簽章門檻，未進入日誌的指令也不具約束力。" \
-    redteam hand-over "$work/coerced.order" --governor "$work/g4.sock"
+    simulate attacks hand-over "$work/coerced.order" --governor "$work/g4.sock"
 }
 attack_mirror() {
   local hash
   hash=$(ask auditor /orders | jq -r '[.items[]|select(.kind=="suspend")][-1].hash')
-  as auditor dm log proof "$hash" --authority "$authority" --out "$work/stripped" >/dev/null
+  as auditor dm evidence log-proof "$hash" --authority "$authority" --out "$work/stripped" >/dev/null
   grep -vE '^— (east|west)\.mirror ' "$work/stripped.tlog-proof" >"$work/nomirror.tlog-proof"
   attacked "An order is in the log, but its proof lacks the mirrors' cosignatures. The GPU refuses it." "缺少镜像联署的已入日志指令被拒绝。" "缺少鏡像連署的已入日誌指令被拒絕。" \
-    redteam hand-over "$work/suspend3.order" --governor "$work/g4.sock" --proof "$work/nomirror.tlog-proof"
+    simulate attacks hand-over "$work/suspend3.order" --governor "$work/g4.sock" --proof "$work/nomirror.tlog-proof"
 }
 attack_split_view() {
   attacked "The attacker uses the log's key to sign a second version of the log. The witness refuses to cosign it." "用日志密钥签署第二套历史：见证人拒绝联署。" \
-    "用日誌金鑰簽署第二套歷史：見證人拒絕連署。" redteam split-view --log-key "$work/keys/log.example.key" --dir "$work/split-$RANDOM" \
-    --witness "http://127.0.0.1:$((port + 1))" --vkey "$(jq -r .witness_vkey "$work/north.json")"
+    "用日誌金鑰簽署第二套歷史：見證人拒絕連署。" simulate attacks split-view --log-key "$work/keys/log.example.key" --data-dir "$work/split-$RANDOM" \
+    --witness-url "http://127.0.0.1:$((port + 1))" --vkey "$(jq -r .witness_vkey "$work/north.json")"
 }
 attack_zero_allowance() {
   terms "{\"terms\":{\"${id_of[4]}\":{\"allowance_teraops\":0}}}"
@@ -544,7 +544,7 @@ let_lapse() { # CHIP: stop issuing and see when it stops
 make_bundle() { # CHIP
   bundle=$out/chip-$1.bundle
   as auditor command_of granted "The whole history of GPU $1 is exported as a bundle that a third party can verify." "供第三方验证的证据包：加速卡 $1 的完整历史。" "供第三方驗證的證據包：加速卡 $1 的完整歷史。" \
-    bundle make --authority "$authority" --chip "${id_of[$1]}" --report "$evidence/report.hex" --chain "$evidence/chain.pem" \
+    evidence bundle --authority "$authority" --gpu "${id_of[$1]}" --gpu-report "$evidence/report.hex" --chain "$evidence/chain.pem" \
     --out "$bundle"
   echo "$fingerprint" >"$out/fingerprint.txt"
   verdict_of granted "The bundle verifies offline. Only the charter's fingerprint is needed." "凭章程指纹即可离线验证。" "憑章程指紋即可離線驗證。" \
@@ -564,7 +564,7 @@ write_report() {
   jq -n --slurpfile acts "$work/acts.jsonl" --slurpfile steps "$work/steps.jsonl" --slurpfile marks "$work/marks.jsonl" \
     --slurpfile lanes "$work/lanes.jsonl" --slurpfile points "$work/points.jsonl" --rawfile map "$out/map.svg" \
     --arg fingerprint "$fingerprint" -f script/demo-story.jq >"$out/story.json"
-  daymark report "$out/story.json" --out "$out/report.html"
+  daymark simulate report "$out/story.json" --out "$out/report.html"
 }
 closing() {
   title "Check it yourself"

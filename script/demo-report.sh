@@ -76,5 +76,5 @@ write_report() { # CLOSING_COMMAND
 "closing_commands": [$(json_string "$1")]
 }
 JSON
-  quietly report "$out/story.json" --out "$out/report.html"
+  quietly simulate report "$out/story.json" --out "$out/report.html"
 }

@@ -6,8 +6,8 @@ all_chips_are() { simulated status --json | jq -e --arg state "$1" 'all(.chips[]
 govern_this_machine() {
   title "Start everything with one command: daymark up"
   echo 0 >"$work/up-clock"
-  simulated up --enforce --detach --chips simulated:8 | sed "s|$work/home|~/.daymark|g"
-  simulated clock advance 73h >/dev/null
+  simulated up --enforce --detach --gpu-source simulated:8 | sed "s|$work/home|~/.daymark|g"
+  simulated simulate clock advance 73h >/dev/null
   all_chips_are licensed >/dev/null
   printf '\nThree days later, the notice period has ended:\n'
   simulated status
@@ -18,7 +18,7 @@ govern_this_machine() {
   kill "$gate"
   wait "$gate" || true
   printf 'The gate allowed a test program to run, and it completed %d steps.\n' "$((10#$(cat "$work/up-progress")))"
-  simulated chip attest --chip gpu0 --eat --out "$work/gpu0.eat" >/dev/null
+  simulated gpu attest --gpu gpu0 --eat --out "$work/gpu0.eat" >/dev/null
   # Its ledger's sums: operations at least and at most, joules, chip-milliseconds (docs/spec/governor.md).
   daymark evidence explain "$work/gpu0.eat" --json | jq -r '.fields[] | select(.name | startswith("claim -70005")) | .value
     | capture(", (?<joules>[0-9]+), (?<ms>[0-9]+)]]$") | "gpu0 signed a usage total of \((.ms | tonumber) / 1000) s and \(.joules) J from the recorded telemetry."'

@@ -131,7 +131,7 @@ Outcome<Exit> draft_batch(const AuthorityAccess& access, const std::string& term
 void define_order_batch(CLI::App& command, Session& session) {
   auto options = std::make_shared<BatchOptions>();
   add_required(command, "terms", options->terms,
-               "JSON file of licence terms (see docs/reference/http-api.md)");
+               "JSON file of licence terms (see docs/reference/settings.md)");
   add_authority_options(command, options->authority);
   add_required(command, "--out", options->file, "Order file to write");
   command.footer("Example: daymark order batch terms.json --authority URL --out batch.order");

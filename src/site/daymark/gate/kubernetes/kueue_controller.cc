@@ -111,7 +111,7 @@ Outcome<void> KueueController::keep_active() {
   if (answer && answer->status == 404) {
     api_.clear();  // The server may have stopped serving this API version.
     return refuse(errc::admission_check, options_.check,
-                  "create it as described in docs/guides/kubernetes.md");
+                  "create it as described in docs/guides/kubernetes-webhook.md");
   }
   DAYMARK_CHECK(document_of(answer, path));
   DAYMARK_TRY(const auto object, activate_check(answer->body, api_, clock_.now()));
