@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""Times `daymark stocktake answer --bmcs` against mock BMCs that delay every response by 200 ms, and prints lines of JSON.
+"""Times `daymark audit answer --bmcs` against mock BMCs that delay every response by 200 ms, and prints lines of JSON.
 
 One BMC hangs and one returns nonsense. The mock runs on the same machine and signs every report, so it takes part of the CPU time.
 """

@@ -92,7 +92,7 @@ daymark down >/dev/null
 rm -rf "$work/lost" && mv "$with_keys" "$work/with-keys" && mv "$DAYMARK_HOME" "$work/lost"
 json 2 '.error.name == "usage_wrong"' authority restore "$work/copy"
 refused file_not_opened authority restore "$work/with-keys"
-json 0 '.replaced == null and any(.not_recovered[]; contains("daymark chip reinstall first"))' authority restore "$work/with-keys" --skip-unreachable
+json 0 '.replaced == null and any(.not_recovered[]; contains("daymark gpu reinstall first"))' authority restore "$work/with-keys" --skip-unreachable
 up
 json 0 '.release | length == 2' chip reinstall first
 finish

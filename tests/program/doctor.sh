@@ -34,7 +34,7 @@ mv "$work/log.key" "$work/owner.key" "$keys"
 
 # A host that joined: pending, then enrolled, then under an announced suspension.
 succeeds second dm up --detach --chips simulated:2 --join "$(dm up token | grep -o 'daymark-join-[^ ]*')"
-second json 1 '[.problems[].check] == ["gpus", "gpus"] and (.problems[0].fix | test("inbox.*daymark admit.*chip reinstall second"))' doctor
+second json 1 '[.problems[].check] == ["gpus", "gpus"] and (.problems[0].fix | test("inbox.*daymark fleet admit.*gpu reinstall second"))' doctor
 check "why says pending" grep -q ': pending$' <(second dm why gpu0)
 eventually "one GPU is declined" dm admit --decline "$(second dm status --json | jq -r '.chips[1].chip')"
 admitted() { dm admit --all; second shows '.chips[0].clock.fresh' status; }
@@ -55,7 +55,7 @@ second json 2 '.error.name == "usage_wrong"' why first/gpu0
 eventually "the GPU has a licence" shows '.queued.id' status --chip gpu0
 succeeds dm chip deny gpu0 --rule unpaid --evidence "$work/clock" --answer yes
 json 0 '.chips[0] | .denial == "unpaid" and .appeal_until != null' status
-json 0 '.denial == "unpaid" and (.lifted_by[0] | contains("chip restore"))' why gpu0
+json 0 '.denial == "unpaid" and (.lifted_by[0] | contains("gpu restore"))' why gpu0
 
 # The authority's machine stops.
 succeeds dm down
@@ -84,6 +84,6 @@ succeeds third dm up --detach --chips simulated:1 --join "$(dm up token | grep -
 third_is_admitted() { dm admit --all; third shows '.chips[0].clock.fresh' status; }
 eventually "its GPU is enrolled" third_is_admitted
 succeeds dm chip retire --host third
-eventually "status says that it is retired" third shows '[.problems[].fix | contains("daymark uninstall")] == [true]' status
+eventually "status says that it is retired" third shows '[.problems[].fix | contains("daymark fleet uninstall")] == [true]' status
 json 0 '.state == "released" and .licence == null and .denial == ""' why third/gpu0
 finish

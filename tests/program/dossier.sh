@@ -58,7 +58,7 @@ jq_commands='[.clauses[].lines[].evidence[].check | select(. != null)] | unique[
 daymark dossier --form h20-buyers --from "$work/proof" --as-of $at --json | jq -r "$jq_commands" >"$work/commands"
 while read -r command; do check "$command" stranger "$command"; done <"$work/commands"
 check "there are commands" test -s "$work/commands"
-again=$(grep -o 'daymark dossier --form [^<]*again.html' "$out/dossier.html" | sed "s/&#39;/'/g")
+again=$(grep -o 'daymark audit dossier --form [^<]*again.html' "$out/dossier.html" | sed "s/&#39;/'/g")
 check "the page again" stranger "$again"
 check "it is the same" cmp "$out/dossier.html" "$out/again.html"
 mkdir "$out/dossier.files.new"

@@ -92,7 +92,7 @@ check "a trial starts" dm up --detach && cp "$work/said" "$work/up"
 check "it says why it simulates" grep -q "has no GPU" "$work/up"
 install_driver libnvidia-ml.so.1
 eventually "the real GPU replaces the simulated ones" lists gpu8
-eventually "the log says what to do" grep -q "chip retire n1/gpu0 " "$DAYMARK_HOME/log/up.log"
+eventually "the log says what to do" grep -q "gpu retire n1/gpu0 " "$DAYMARK_HOME/log/up.log"
 same "a job runs on the real GPU" gpu8 "$(dm gate run --pass-status -- printenv DAYMARK_GPUS 2>/dev/null)"
 check "a simulated GPU grants no permit" test "$(dm gate run --governor "$DAYMARK_HOME/host.sock#gpu0" -- echo ran 2>/dev/null | head -1)" != ran
 check "its records are kept" test -e "$DAYMARK_HOME/chips/gpu0/usage.records"

@@ -46,7 +46,7 @@ advance_clock 74h
 advance_clock 25h
 on owner json 0 '.complete and .events == []' watch --once
 on owner dm status >"$work/status" 2>&1
-check "status tells a party where the GPUs are listed" grep -q "daymark chip list" "$work/status"
+check "status tells a party where the GPUs are listed" grep -q "daymark gpu list" "$work/status"
 on nobody json 2 '.error.text | contains("--log-url")' log monitor --once --dir "$work/blind" --charter "$work/owner/law/fleet.charter"
 
 # Alertmanager is down, and the watcher is killed before it can deliver.
@@ -100,7 +100,7 @@ kill "$receiver" && wait "$receiver"
 start_alertmanager
 advance_clock 0s
 check "a restarted Alertmanager gets it again" alerted silent_host node
-on owner json 2 '.error.text | contains("Another `daymark watch`")' watch --once
+on owner json 2 '.error.text | contains("Another `daymark fleet watch`")' watch --once
 succeeds on node dm up --detach
 advance_clock 1m --step 30s
 check "the host is back" is_resolved silent_host
@@ -137,7 +137,7 @@ on maker json 0 .case chip deny hub/gpu0
 case=$(jq -r .case "$work/answer")
 for party in maker regulator; do on $party json 0 . chip deny hub/gpu0 --case "$case"; done
 on owner json 1 'any(.events[]; .action | contains("stops the GPU from"))' watch --once
-on owner json 3 '.error.text | contains("chip restore")' order appeal "$case" --text "It is still here."
+on owner json 3 '.error.text | contains("gpu restore")' order appeal "$case" --text "It is still here."
 
 # The watcher's disk fills up. It says so, and catches up when there is space again.
 skipped=()
