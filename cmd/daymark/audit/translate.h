@@ -3,19 +3,13 @@
 
 #include <functional>
 
+#include "audit/phrases.h"
 #include "common/session.h"
 
-#include "daymark/base/phrase.h"
 #include "daymark/catalog/phrasebook.h"
 #include "daymark/inventory/stocktake/output_files.h"
 
 namespace daymark::cli {
-
-namespace stocktake_phrase {
-#define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
-#include "audit/phrases.def"
-#undef DAYMARK_PHRASE
-}  // namespace stocktake_phrase
 
 using catalog::Phrasebook;
 
