@@ -58,7 +58,20 @@ explains 'a public key' keys/maker.pub
 explains 'does not recognise sites.csv' sites.csv
 explains 'no file or subcommand named bundel. Did you mean .daymark verify bundle' bundel chip2.bundle
 : >empty
-explains 'does not recognise empty' empty
+explains 'empty is empty' empty
+
+# An order needs its quorum, whether or not it has expired since.
+explains 'an order. To verify it, also give --charter' orders/ready.order
+for name in ready suspend1 batch policy resume5; do
+  json 0 '.verified and .order.quorum_met' verify orders/$name.order --charter fleet.charter
+done
+for name in unsigned half; do
+  json 1 '(.verified | not) and .reason.name == "order_quorum"' verify orders/$name.order --charter fleet.charter
+done
+json 1 '.verified == false' verify orders/ready.order --charter second.charter
+head -c 100 orders/ready.order >cut-off
+json 1 '.verified == false' verify cut-off --charter fleet.charter
+json 3 '.error.name == "file_not_opened"' locate --record absent.record
 
 enter cff2357
 like "usage check" usage.proof --chip 0ba20352f9274c72d43b3fed59e63da0,5942a72e00b41f7059da711bd4f9e559

@@ -1,9 +1,10 @@
-// daymark verify dossier|signed: documents that no other command verifies.
+// daymark verify dossier|order|signed: documents that no other command verifies.
 #include <filesystem>
 
 #include "common/commands.h"
 #include "common/data_files.h"
 #include "common/options.h"
+#include "common/order_summary.h"
 #include "verify/phrases.h"
 
 #include "daymark/base/errors.h"
@@ -15,6 +16,7 @@
 #include "daymark/dossier/summary.h"
 #include "daymark/inventory/census/board_return.h"
 #include "daymark/order/appeal.h"
+#include "daymark/order/check_order.h"
 
 namespace daymark::cli {
 
@@ -69,10 +71,30 @@ Outcome<Exit> verify_dossier_page(DocumentOptions options, const Session& sessio
   return exit_of(check.is_same && dossier::adverse_files(*check.dossier) == 0);
 }
 
-Exit print_bad_signature(const std::string& file, Error reason, const Session& session) {
-  session.print({{"verified", false}, {"reason", error_json(reason.code, session.language())}},
-                describe(Failure(reason, file), session.language()));
+Exit print_refusal(const std::string& file, Error reason, const Session& session) {
+  const Language language = session.language();
+  session.print({{"verified", false}, {"reason", error_json(reason.code, language)}},
+                verify_phrase::refused.format(language, describe(Failure(reason, file), language)));
   return Exit::negative;
+}
+
+Outcome<Exit> verify_order_file(const DocumentOptions& options, const Session& session) {
+  const Language language = session.language();
+  DAYMARK_TRY(const auto content, read_file(options.file, order::order_file_size_max));
+  DAYMARK_TRY(const std::vector<Byte> encoded, read_file(options.charter, order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
+  const Result<order::OrderFile> file = order::parse_order_file(content);
+  if (!file) return print_refusal(options.file, file.error(), session);
+  const Outcome<OrderSummary> summary = summarise_order(*file, charter, std::nullopt, language);
+  if (!summary) return print_refusal(options.file, summary.error().error, session);
+  const Outcome<order::Lawful> lawful = order::check_signed_order(*file, charter);
+  nlohmann::ordered_json document{{"verified", lawful.has_value()}, {"order", summary->json}};
+  if (!lawful) document["reason"] = error_json(lawful.error().error.code, language);
+  const std::string verdict =
+      lawful ? verify_phrase::order_verified.format(language)
+             : verify_phrase::refused.format(language, describe(lawful.error(), language));
+  session.print(document, summary->text + verdict);
+  return exit_of(lawful.has_value());
 }
 
 Outcome<Exit> verify_signed_file(const DocumentOptions& options, const Session& session) {
@@ -81,7 +103,7 @@ Outcome<Exit> verify_signed_file(const DocumentOptions& options, const Session& 
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   if (order::read_appeal_entry(content)) {
     const Result<order::Appeal> appeal = order::verify_appeal(content, charter);
-    if (!appeal) return print_bad_signature(options.file, appeal.error(), session);
+    if (!appeal) return print_refusal(options.file, appeal.error(), session);
     const std::string order = to_hex(appeal->order);
     session.print(
         {{"verified", true}, {"kind", "appeal"}, {"order", order}, {"text", appeal->text}},
@@ -91,7 +113,7 @@ Outcome<Exit> verify_signed_file(const DocumentOptions& options, const Session& 
     return Exit::success;
   }
   const Result<census::SignedReturn> opened = census::open_board_return(content, charter);
-  if (!opened) return print_bad_signature(options.file, opened.error(), session);
+  if (!opened) return print_refusal(options.file, opened.error(), session);
   const census::BoardReturn& board = opened->record();
   session.print({{"verified", true},
                  {"kind", "board_return"},
@@ -115,6 +137,14 @@ void define_verify_dossier(CLI::App& command, Session& session) {
       "The exit status is 1 if the page differs, or if its evidence is invalid or contradicts it.\n"
       "Example: daymark verify dossier.html");
   session.on_run(command, [options, &session] { return verify_dossier_page(*options, session); });
+}
+
+void define_verify_order(CLI::App& command, Session& session) {
+  auto options = std::make_shared<DocumentOptions>();
+  add_required(command, "file", options->file, "Order file");
+  add_required(command, "--charter", options->charter, "Charter file that you trust");
+  command.footer("Example: daymark verify suspend.order --charter fleet.charter");
+  session.on_run(command, [options, &session] { return verify_order_file(*options, session); });
 }
 
 void define_verify_signed(CLI::App& command, Session& session) {

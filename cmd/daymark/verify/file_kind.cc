@@ -90,7 +90,7 @@ constexpr auto file_kinds = std::to_array<FileKind>({
     {[](ByteView file) { return order::parse_charter(file).has_value(); }, "a charter", "",
      "charter check"},
     {[](ByteView file) { return order::parse_order_file(file).has_value(); }, "an order",
-     "see daymark order show", "order show"},
+     "see daymark order show", "verify order", "--charter"},
     {is_device_report, "device evidence", "see daymark verify evidence", "verify evidence"},
     {[](ByteView file) { return has_json_field(file, "parties"); }, "the source of a charter",
      "create the charter from it with daymark charter new", "", "", false, true},
@@ -124,6 +124,9 @@ constexpr auto file_kinds = std::to_array<FileKind>({
      "a page for people",
      "it is not signed, so verify the .proof or .record file that was written with it", "", "",
      true},
+    // An order is a CBOR array of five items that starts with the version.
+    {[](ByteView file) { return text_of(file).starts_with("\x85\x01"); }, "a damaged order", "",
+     "verify order", "--charter", true},
     {is_any_evidence, "device evidence", "", "verify evidence", "", true},
     {[](ByteView file) { return cbor::parse_sign(file).has_value(); }, "an entry of the log", "",
      "verify log-proof --entry", "--proof --charter", true},
@@ -189,6 +192,8 @@ Words with_command(Words words, std::size_t file_index, const FileKind& kind, st
 
 Translated why_not_verifiable(const std::string& file) {
   const std::string shown = sanitise(file);
+  if (std::error_code none; std::filesystem::file_size(file, none) == 0)
+    return verify_phrase::empty_file.format_all(shown);
   const FileKind* const kind = kind_of_file(file, true);
   if (kind == nullptr) return verify_phrase::unknown_kind.format_all(shown);
   return verify_phrase::not_verifiable.format_all(shown, kind->name, kind->advice);
@@ -241,8 +246,8 @@ void define_verify(CLI::App& command, Session& /*session*/) {
   command.footer(
       "`daymark verify FILE` recognises the file by its content, so you need no subcommand. It "
       "also\n"
-      "takes audit records, charters, orders and findings. `daymark verify FILE --help` lists the\n"
-      "options for that file.\n"
+      "takes audit records, charters and findings. `daymark verify FILE --help` lists the options\n"
+      "for that file.\n"
       "Example: daymark verify usage-2027-03.proof --trust 9f2c…");
 }
 

@@ -48,9 +48,8 @@ Failure with_limit(Error error, const Order& order, const Charter& charter) {
   return {error, {}, limit};
 }
 
-}  // namespace
-
-Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter, UnixMillis now) {
+Outcome<Lawful> check_file(const OrderFile& file, const Charter& charter, UnixMillis now,
+                           bool is_unfinished) {
   const auto scratch = std::make_unique<ProofScratch>();
   std::vector<Byte> envelope;
   DAYMARK_CHECK(read_signed(file, envelope, scratch->order));
@@ -63,11 +62,22 @@ Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter, UnixM
   what.charter = &charter;
   what.logged = {now, std::max(now, order.expires)};
   what.disclosed = &disclosed;
-  what.unfinished = true;
+  what.unfinished = is_unfinished;
   const Result<Lawful> lawful = check_lawful(what, scratch->policy, scratch->rest);
   if (!lawful) return std::unexpected(with_limit(lawful.error(), order, charter));
   DAYMARK_CHECK(check_next(order.kind, file.content));
   return *lawful;
+}
+
+}  // namespace
+
+Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter, UnixMillis now) {
+  return check_file(file, charter, now, true);
+}
+
+Outcome<Lawful> check_signed_order(const OrderFile& file, const Charter& charter) {
+  DAYMARK_TRY(const Order order, parse_order(file.payload));
+  return check_file(file, charter, order.issued, false);
 }
 
 }  // namespace daymark::order

@@ -13,4 +13,8 @@ namespace daymark::order {
 [[nodiscard]] Outcome<Lawful> check_order(const OrderFile& file, const Charter& charter,
                                           UnixMillis now);
 
+/// Checks the file as of its time of issue, and also requires its quorum. That does not show that
+/// the order was logged. Errors: those of check_order, and errc::order_quorum.
+[[nodiscard]] Outcome<Lawful> check_signed_order(const OrderFile& file, const Charter& charter);
+
 }  // namespace daymark::order

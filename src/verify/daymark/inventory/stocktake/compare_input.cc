@@ -25,7 +25,7 @@ Outcome<LoadedChallenge> parse_with_list(const ChallengeFiles& files, const std:
 
 Outcome<evidence::NvidiaVerifier> load_verifier(const std::string& simulation_root,
                                                 const FileReader& read) {
-  if (simulation_root.empty()) return about(evidence::NvidiaVerifier::create(), "stocktake judge");
+  if (simulation_root.empty()) return about(evidence::NvidiaVerifier::create(), "audit compare");
   DAYMARK_TRY(const std::vector<Byte> pem, read(simulation_root, evidence::chain_text_max));
   DAYMARK_TRY(evidence::ChainVerifier chains,
               about(evidence::ChainVerifier::create(text_of(pem)), simulation_root));

@@ -122,7 +122,7 @@ Outcome<void> check_sorted(const SortedFiles& sorted) {
   }
   if (!sorted.records.empty()) return {};
   if (sorted.challenges.empty()) {
-    return refuse(errc::usage_wrong, "stocktake judge",
+    return refuse(errc::usage_wrong, "audit compare",
                   std::string("No challenge was given. Example: ") + judge_example);
   }
 
@@ -192,7 +192,7 @@ Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
   const bool may_be_empty =
       out.challenges.front().challenge.image && files.size() > sorted.challenges.size();
   if (sorted.answers.empty() && !may_be_empty) {
-    return refuse(errc::usage_wrong, "stocktake judge",
+    return refuse(errc::usage_wrong, "audit compare",
                   std::string("No answer was given. Example: ") + judge_example);
   }
   out.answers = sorted.answers.size();

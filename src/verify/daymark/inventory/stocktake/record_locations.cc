@@ -98,6 +98,7 @@ Outcome<void> for_each_record(const std::vector<std::string>& files, CompareFile
   FirmwareHistory firmware;
   std::vector<std::pair<const std::string*, StocktakeResult>> postponed;
   for (const std::string& file : files) {
+    DAYMARK_CHECK(read_beginning(file, 1));
     if (!is_stocktake_record(file)) return refuse(errc::stocktake_record, file);
     options.files = {file};
     DAYMARK_TRY(StocktakeResult result, compare_files(options, now));
