@@ -62,15 +62,15 @@ explains 'empty is empty' empty
 
 # An order needs its quorum, whether or not it has expired since.
 explains 'an order. To verify it, also give --charter' orders/ready.order
-for name in ready suspend1 batch policy resume5; do
-  json 0 '.verified and .order.quorum_met' verify orders/$name.order --charter fleet.charter
+for name in ready suspend1 batch confirm2 resume5 transfer7; do
+  json 0 '.verified and .order.quorum_met' verify orders/$name.order --charter fleet-2.charter
 done
 for name in unsigned half; do
-  json 1 '(.verified | not) and .reason.name == "order_quorum"' verify orders/$name.order --charter fleet.charter
+  json 1 '(.verified | not) and .reason.name == "order_quorum"' verify orders/$name.order --charter fleet-2.charter
 done
-json 1 '.verified == false' verify orders/ready.order --charter second.charter
+json 1 '.verified == false' verify orders/ready.order --charter fleet.charter
 head -c 100 orders/ready.order >cut-off
-json 1 '.verified == false' verify cut-off --charter fleet.charter
+json 1 '.verified == false' verify cut-off --charter fleet-2.charter
 json 3 '.error.name == "file_not_opened"' locate --record absent.record
 
 enter cff2357
