@@ -63,7 +63,7 @@ class OldFleet {
 
   void measure(const bench::Label& label, ByteView order_file) {
     forecast::BatchSummaries batches(records(), office_.archive);
-    const forecast::Sources sources{records(), batches, office_.desk->charters(), world().now};
+    const forecast::Sources sources{records(), batches, *office_.desk, world().now};
     forecast::Forecast result;
     const double used = bench::microseconds_of(
         [&] { result = done(forecast::consequences_of(sources, *done(parse_file(order_file)))); });

@@ -541,6 +541,7 @@ let_lapse() { # CHIP: stop issuing and see when it stops
 }
 
 # --- the proof -----------------------------------------------------------------------------------
+# shellcheck disable=SC2154 # script/demo-full.sh sets evidence
 make_bundle() { # CHIP
   bundle=$out/chip-$1.bundle
   as auditor command_of granted "The whole history of GPU $1 is exported as a bundle that a third party can verify." "供第三方验证的证据包：加速卡 $1 的完整历史。" "供第三方驗證的證據包：加速卡 $1 的完整歷史。" \

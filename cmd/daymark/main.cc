@@ -98,9 +98,10 @@ int run_command_line(Words words) {
     if (error.get_exit_code() == 0 && !is_unknown_topic) return app.exit(error);
     const Language language = session.language();
     std::string problem = in_language(verify.problem, language);
-    if (problem.empty())
+    if (problem.empty()) {
       problem =
           parser_sentence(is_unknown_topic ? "A subcommand is required" : error.what(), language);
+    }
     return static_cast<int>(session.report(usage_error(app, problem, words, language)));
   } catch (const RefusedOutput& refused) {
     return static_cast<int>(session.report(refused.failure));

@@ -3,8 +3,8 @@
 All blocks run in one shell, in an empty home directory. If the page has a table of machines, each machine has such a shell, and
 the pages that the page lists as operations run afterwards on the same machines.
 
-If setup/NAME.sh exists for the page NAME.md or its translation NAME.zh.md, each shell reads it first. It provides what the page lists as requirements, such as a
-database server or a mock GPU driver, or calls `skip_guide REASON`.
+If setup/NAME.sh exists for the page NAME.md or its translation NAME.zh.md, each shell reads it first. It provides what the page lists as requirements, such
+as a database server or a mock GPU driver, or calls `skip_guide REASON`.
 """
 import argparse
 import contextlib

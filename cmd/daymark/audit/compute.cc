@@ -124,9 +124,10 @@ Outcome<Exit> new_task(const ComputeOptions& options, const Session& session) {
                   fmt::format("The number of GPUs must be from 1 to {}.", compute::chips_most));
   }
   if (options.trial) return new_trial(options, session);
-  if (options.model.empty())
+  if (options.model.empty()) {
     return refuse(errc::usage_wrong, "--gpu-model",
                   "Give a model such as h20-sxm, or use --trial.");
+  }
   DAYMARK_TRY(const Millis length, duration_argument("--for", options.length));
   if (length < seconds(1) || length > minutes(20)) {
     return refuse(errc::usage_wrong, "--for",

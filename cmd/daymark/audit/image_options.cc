@@ -3,7 +3,6 @@
 #include <filesystem>
 #include <set>
 
-
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

@@ -3,7 +3,6 @@
 #include <array>
 #include <utility>
 
-
 #include "daymark/inventory/list/phrases_internal.h"
 
 namespace daymark::cli {

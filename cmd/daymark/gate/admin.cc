@@ -9,6 +9,7 @@
 #include "gate/enforce.h"
 #include <unistd.h>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/shell.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/cluster/local_host.h"

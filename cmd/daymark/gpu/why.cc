@@ -113,9 +113,10 @@ GpuView fleet_gpu_view(const nlohmann::json& record, UnixMillis now, Language la
                   {"orders", current_orders(record, now)},
                   {"lifted_by", remedies_of(restrictions, Language::english)}};
   out.text = status_phrase::gpu_line.format(language, id, state_label(state, language));
-  if (const std::string host = sanitise(text_field(record, "host")); !host.empty())
+  if (const std::string host = sanitise(text_field(record, "host")); !host.empty()) {
     out.text +=
         status_phrase::location_line.format(language, host, sanitise(text_field(record, "name")));
+  }
   if (!is_outdated) out.text += attested_lines(attestation, language);
   out.text += licence_lines(leaf, denial, now, language);
   if (suspension.is_object()) {

@@ -34,9 +34,10 @@ std::string page_check_text(const dossier::PageCheck& check, const std::string& 
                           : check.dossier ? verify_phrase::dossier_differs
                                           : verify_phrase::dossier_incomplete;
   std::string out = verdict.format(language, sanitise(file));
-  if (check.dossier)
+  if (check.dossier) {
     out +=
         verify_phrase::dossier_trust.format(language) + dossier::to_text(*check.dossier, language);
+  }
   const auto list = [&](const Phrase& line, const std::vector<std::string>& names) {
     for (const std::string& name : names)
       out += line.format(language, sanitise(name));

@@ -21,10 +21,10 @@ using nlohmann::json;
 /// A coordinate as base64url ("x") or hexadecimal ("x_hex").
 Result<std::vector<Byte>> example_coordinate(const json& key, const std::string& name) {
   if (key.contains(name)) {
-    DAYMARK_TRY(const std::string text, required_text_field(key, name.c_str()));
+    DAYMARK_TRY(const std::string text, required_text_field(key, name));
     return from_base64url(text);
   }
-  DAYMARK_TRY(const std::string text, required_text_field(key, (name + "_hex").c_str()));
+  DAYMARK_TRY(const std::string text, required_text_field(key, name + "_hex"));
   return from_hex(text);
 }
 

@@ -97,7 +97,7 @@ TEST_F(ChipKeyTest, ASpareOpensAfterAnUpdateThatNobodyAnnounced) {
   boot(1);
   const auto refused = start();
   ASSERT_EQ(verdict(refused), "tpm_unsealed_not");
-  EXPECT_NE(refused.error().detail.find("--spare"), std::string::npos);
+  EXPECT_NE(refused.error().detail.find("--recovery-file"), std::string::npos);
   ASSERT_TRUE(write_file(path(), *spare, FileMode::secret));
   const SoftTpm second(SoftTpm::Make::second);
   EXPECT_EQ(verdict(start(second)), "tpm_unsealed_not");

@@ -73,9 +73,9 @@ inline constexpr std::array states_from_worst{State::contradicted, State::differ
 
 /// Returns the sentences that answer the clause with this index. Evidence against the submitter
 /// comes first, then the written answer, then what the evidence shows, and then what it does not.
-[[nodiscard]] std::vector<Translated> reply_to(const Dossier& dossier, std::size_t clause);
+[[nodiscard]] std::vector<report::Translated> reply_to(const Dossier& dossier, std::size_t clause);
 
 /// The same sentences as one text.
-[[nodiscard]] Translated conclusion_of(const Dossier& dossier, std::size_t clause);
+[[nodiscard]] report::Translated conclusion_of(const Dossier& dossier, std::size_t clause);
 
 }  // namespace daymark::dossier

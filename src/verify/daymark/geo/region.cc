@@ -16,7 +16,7 @@
 namespace daymark::geo {
 
 /// A cell that S may touch, with the discs that are still open for it.
-struct Candidate {
+struct Candidate {  // NOLINT(misc-use-internal-linkage): CellSorter, a friend of Region, uses it
   Cell cell;
   Relation zone = Relation::mixed;
   bool whole = false;      // the cell surely lies in S

@@ -101,9 +101,10 @@ Outcome<void> add_next_alternatives(nlohmann::ordered_json& field, const FenceSo
   }
   std::set<std::string> beacons;
   for (nlohmann::ordered_json& alternative : alternatives) {
-    for (nlohmann::ordered_json& clause : alternative["clauses"])
+    for (nlohmann::ordered_json& clause : alternative["clauses"]) {
       beacons.insert(print_json(clause["key"]) + print_json(clause["lat"]) +
                      print_json(clause["lon"]));
+    }
   }
   const bool fits =
       beacons.size() <= order::beacons_max && alternatives.size() <= order::fence_alternatives_max;

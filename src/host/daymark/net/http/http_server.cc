@@ -44,7 +44,7 @@ std::string version_of(const TlsIdentity& identity) {
 
 /// Reloads the server's certificate and key when their files change. Open connections keep the
 /// identity that they began with. Not thread-safe.
-class RenewedContext {
+class RenewedContext {  // NOLINT(misc-use-internal-linkage): a class of the header contains it
  public:
   /// Errors: those of server_context.
   static Outcome<RenewedContext> open(const TlsIdentity& identity) {

@@ -260,9 +260,10 @@ GpuTally need_of_job_set(const JsonNode& spec, const DemandContext& context) {
     GpuTally need;
     need.add(need_of_job(entry["template"]["spec"], context), count_of(entry["replicas"], 1));
     all.add(need);
-    if (jobs.size() < ordered_jobs_max)
+    if (jobs.size() < ordered_jobs_max) {
       jobs.push_back(
           {entry["name"].text_or_empty(), std::move(need), completed_before(entry, jobs)});
+    }
   }
   if (entries.size() > ordered_jobs_max) return all;
   GpuTally peak;

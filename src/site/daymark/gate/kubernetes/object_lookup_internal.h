@@ -53,6 +53,9 @@ class ObjectLookup {
 
   ObjectLookup(const ObjectLookup&) = delete;
   ObjectLookup& operator=(const ObjectLookup&) = delete;
+  ObjectLookup(ObjectLookup&&) = delete;
+  ObjectLookup& operator=(ObjectLookup&&) = delete;
+  ~ObjectLookup() = default;
 
   /// Returns null if the object does not exist or can't be read, or if a part of the address is not
   /// a valid Kubernetes name.

@@ -14,7 +14,6 @@
 #include "daymark/node/installation/first_start.h"
 #include "daymark/node/installation/gpu_discovery.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
-#include "daymark/node/installation/gpus/gpu_update.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/tlog/log_testing.h"
 
