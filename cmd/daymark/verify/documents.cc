@@ -72,7 +72,7 @@ Outcome<Exit> verify_dossier_page(DocumentOptions options, const Session& sessio
   return exit_of(check.is_same && dossier::adverse_files(*check.dossier) == 0);
 }
 
-Exit print_refusal(const std::string& file, Error reason, const Session& session) {
+Exit print_unverified(const std::string& file, Error reason, const Session& session) {
   const Language language = session.language();
   session.print({{"verified", false}, {"reason", error_json(reason.code, language)}},
                 verify_phrase::refused.format(language, describe(Failure(reason, file), language)));
@@ -85,9 +85,9 @@ Outcome<Exit> verify_order_file(const DocumentOptions& options, const Session& s
   DAYMARK_TRY(const std::vector<Byte> encoded, read_file(options.charter, order::charter_size_max));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   const Result<order::OrderFile> file = order::parse_order_file(content);
-  if (!file) return print_refusal(options.file, file.error(), session);
+  if (!file) return print_unverified(options.file, file.error(), session);
   const Outcome<OrderSummary> summary = summarise_order(*file, charter, std::nullopt, language);
-  if (!summary) return print_refusal(options.file, summary.error().error, session);
+  if (!summary) return print_unverified(options.file, summary.error().error, session);
   const Outcome<order::Lawful> lawful = order::check_signed_order(*file, charter);
   nlohmann::ordered_json document{{"verified", lawful.has_value()}, {"order", summary->json}};
   if (!lawful) document["reason"] = error_json(lawful.error().error.code, language);
@@ -104,7 +104,7 @@ Outcome<Exit> verify_signed_file(const DocumentOptions& options, const Session& 
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   if (order::read_appeal_entry(content)) {
     const Result<order::Appeal> appeal = order::verify_appeal(content, charter);
-    if (!appeal) return print_refusal(options.file, appeal.error(), session);
+    if (!appeal) return print_unverified(options.file, appeal.error(), session);
     const std::string order = to_hex(appeal->order);
     session.print(
         {{"verified", true}, {"kind", "appeal"}, {"order", order}, {"text", appeal->text}},
@@ -114,7 +114,7 @@ Outcome<Exit> verify_signed_file(const DocumentOptions& options, const Session& 
     return Exit::success;
   }
   const Result<census::SignedReturn> opened = census::open_board_return(content, charter);
-  if (!opened) return print_refusal(options.file, opened.error(), session);
+  if (!opened) return print_unverified(options.file, opened.error(), session);
   const census::BoardReturn& board = opened->record();
   session.print({{"verified", true},
                  {"kind", "board_return"},
