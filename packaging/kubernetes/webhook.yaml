@@ -96,7 +96,7 @@ spec:
             - gate
             - webhook
             - --listen=0.0.0.0:8443
-            - --tls-certificate=/tls/tls.crt
+            - --tls-cert=/tls/tls.crt
             - --tls-key=/tls/tls.key
             - --settings=/settings/gate.json
           env:

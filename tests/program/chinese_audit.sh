@@ -10,7 +10,7 @@ unset DAYMARK_HALL DAYMARK_TPM DAYMARK_CHASSIS
 LD_LIBRARY_PATH=$(dirname "$(dirname "$2")")/fakes
 export LD_LIBRARY_PATH DAYMARK_HOME=$work/none DAYMARK_FAKE_NVML=$work/1.gpus
 # Commands, units, product names, clause IDs and JSON field names.
-allowed='daymark|Daymark|stocktake|answer|compute|catalog|dossier|list|show|check|compare|root|none|bit|Gbit'
+allowed='daymark|Daymark|stocktake|audit|gpu|answer|compute|catalog|dossier|list|show|check|compare|root|none|bit|Gbit'
 allowed+='|Huawei|Ascend|Atlas|Intel|SuperPoD|SuperCluster|Instinct|Kunlunxin|Cambricon|Siyuan|Moore|Threads|Meta|Llama|SenseTime'
 allowed+='|Helios|Earth|Alibaba|openb|PCIe|Hopper|why|necessary|problems|judge|iii|date|format|form|answers|name|title|status|sources|clauses|disclosure'
 chinese() { # STATUS ARGUMENT… : the command exits with STATUS, and prints Chinese and no English word

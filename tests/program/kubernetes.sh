@@ -15,7 +15,7 @@ free_port() { python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1
 all_are() { daymark --clock-file "$work/clock" status --json 2>/dev/null | jq -e --arg state "$1" 'all(.chips[]; .state == $state)'; }
 
 # Wrong use says what to do, and writes nothing.
-json 2 '.error.text | test("--tls-certificate")' gate webhook
+json 2 '.error.text | test("--tls-cert ")' gate webhook
 json 2 '.error.name == "usage_wrong"' gate webhook --tls-certificate "$work/none" --tls-key "$work/none"
 json 0 '.certificate and .key and (.ca_bundle | @base64d | startswith("-----BEGIN CERTIFICATE"))' gate webhook --self-signed "$work/tls" 127.0.0.1
 json 3 '.error.name == "file_exists"' gate webhook --self-signed "$work/tls" 127.0.0.1

@@ -22,7 +22,7 @@ python3 - man >writers <<'PY'
 import pathlib, re, sys
 WRITES = re.compile(r"\b(write|append|save)\b|\bfile to create\b", re.I)
 # These name a directory, an input or no file.
-OTHERS = {"gpu show --proofs", "simulate log-load --batch", "audit compute check --stocktake", "up --hosts", "usage reconcile --node"}
+OTHERS = {"gpu show --proofs", "audit compare --before", "simulate log-load --batch", "audit compute check --stocktake", "up --hosts", "usage reconcile --node"}
 for page in sorted(pathlib.Path(sys.argv[1]).glob("daymark-*.1")):
     text = page.read_text().replace("\\-", "-").split(".SH COMMANDS")[0]
     words = [word for word in re.search(r"^\.SH SYNOPSIS\n\.B daymark (.*)", text, re.M)[1].split() if word[0].isalpha()]

@@ -97,7 +97,7 @@ json 0 '.level == "L2"' status --governor "$work/g1.sock" "${judged[@]}"
 json 0 '.resets == 5' governor reseal --governor "$work/g1.sock"
 json 0 '.spare' governor reseal --governor "$work/g1.sock" --spare "$work/chip1.spare"
 json 3 '.error.name == "file_exists"' governor reseal --governor "$work/g1.sock" --spare "$work/chip1.spare"
-says 'governor reseal' "$work/governor1.log"
+says 'gpu reseal' "$work/governor1.log"
 stop_governor
 cp "$work/chip1.spare" "$work/g1/chip.tpm"
 start_governor

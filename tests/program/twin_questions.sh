@@ -46,10 +46,10 @@ fi
 wrong() { json 2 ".error.text | contains(\"$1\")" twin "${@:2}"; } # OPTION QUESTION…
 wrong --grace stop --grace soon
 wrong --renewal stop --renewal 25h
-wrong --chips stop --chips 0
+wrong --gpus stop --chips 0
 wrong --capacity recovery --chips 1000000 --capacity 1
 wrong --availability grace --availability 2
 wrong --diverted diversion --diverted 10001
 wrong --misses alarms --misses 13
-wrong --chip used --chip abacus
+wrong --gpu-model used --chip abacus
 finish

@@ -112,7 +112,7 @@ spec:
             - gate
             - webhook
             - --listen=0.0.0.0:8443
-            - --tls-certificate=/tls/tls.crt
+            - --tls-cert=/tls/tls.crt
             - --tls-key=/tls/tls.key
             - --settings=/settings/gate.json
             {{- if not .Values.enforce }}
