@@ -34,7 +34,9 @@ export function newCore() {
 /** The program writes a dossier from the folder, and the module must give the same page, which is returned. */
 export function remadeDossier(folder: AuditFolder, options: string): string {
   const out = scratchFolder();
-  const json = folder.run(`audit dossier --evidence . --out ${out}/d.html --with-evidence ${options}`);
+  const json = folder.run(
+    `audit dossier --evidence . --out ${out}/d.html --with-evidence ${options}`,
+  );
   assert.doesNotMatch(json, /^\{\s*"error"/);
   const ask = newCore();
   ask('putFiles', 'evidence', encode(filesIn(out)));
