@@ -1,6 +1,5 @@
 // daymark audit collect: receives the answers of machines that run the audit image.
 #include <cstdio>
-#include <filesystem>
 
 #include "audit/image_options.h"
 #include "audit/translate.h"
@@ -9,6 +8,7 @@
 
 #include "daymark/audit/inspection/image_collector.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/compare_input.h"
 #include "daymark/inventory/stocktake/image/errors.h"
@@ -44,8 +44,7 @@ Outcome<inspection::CollectorSetup> collector_setup(const CollectAnswersOptions&
   DAYMARK_TRY(out.key, read_collector_key(options.challenge, out.challenge.image->collector));
   out.store = [&options](const std::string& name, ByteView answer) {
     const std::string path = options.out + "/" + name;
-    std::error_code ignored;
-    return std::filesystem::exists(path, ignored) ? Outcome<void>() : write_file(path, answer);
+    return path_exists(path) ? Outcome<void>() : write_file(path, answer);
   };
   out.log = [&session](const std::string& machine, const Failure& outcome) {
     session.log(sanitise(machine) + ": " + describe(outcome, session.language()));

@@ -1,6 +1,5 @@
 #include "common/amending.h"
 
-#include <filesystem>
 #include <string>
 
 #include "charter/report.h"
@@ -15,6 +14,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/locate/errors.h"
 #include "daymark/node/installation/production/handover.h"
@@ -179,8 +179,7 @@ Outcome<Exit> change_party_keys(const KeyChange& change, const Session& session)
 
 std::string independence_warning(const order::Charter& charter, nlohmann::ordered_json& document) {
   const installation::Directory home(home_folder());
-  std::error_code none;
-  if (charter.trial || !std::filesystem::exists(home.part(installation::key::authority), none)) {
+  if (charter.trial || !path_exists(home.part(installation::key::authority))) {
     return {};
   }
   const auto names =

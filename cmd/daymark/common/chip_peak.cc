@@ -5,6 +5,7 @@
 #include "common/data_files.h"
 
 #include "daymark/base/errors.h"
+#include "daymark/base/json.h"
 #include "daymark/node/installation/host_options.h"
 
 namespace daymark::cli {
@@ -77,9 +78,6 @@ usage::AccountOptions account_options(const catalog::DevicePeak& peak) {
 }
 
 nlohmann::ordered_json peak_json(const catalog::DevicePeak& peak, Language language) {
-  const auto text_or_null = [](const std::string& text) {
-    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
-  };
   return {{"model", text_or_null(peak.model)},
           {"tera_ops", peak.tera_ops},
           {"is_upper_bound", peak.is_upper_bound},

@@ -10,6 +10,7 @@
 #include "daymark/authority/client/chip_lookup.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/directory.h"
 #include "daymark/node/installation/setup.h"
 #include "daymark/node/installation/state_files.h"
@@ -46,9 +47,8 @@ std::vector<std::string> home_keys() {
   const installation::Directory folder(home_folder());
   std::vector<std::string> out;
   for (const char* const party : {key::maker, key::owner, key::regulator, key::authority}) {
-    std::error_code none;
     std::string file = folder.secret_key(party);
-    if (std::filesystem::exists(file, none)) out.push_back(std::move(file));
+    if (path_exists(file)) out.push_back(std::move(file));
   }
   if (std::string saved = saved_key(); !saved.empty()) out.push_back(std::move(saved));
   return out;
@@ -81,10 +81,8 @@ Outcome<std::string> qualified_chip(const std::string& text) {
     return chip.id;
   }
   // A retired GPU is no longer in the context, but its directory remains.
-  std::error_code none;
-  const bool was_local =
-      authority::is_plain_name(text) &&
-      std::filesystem::exists(installation::Directory(home_folder()).state(text), none);
+  const bool was_local = authority::is_plain_name(text) &&
+                         path_exists(installation::Directory(home_folder()).state(text));
   return was_local ? installation::host_name() + "/" + text : text;
 }
 

@@ -1,7 +1,6 @@
 #include "common/session.h"
 
 #include <cstdlib>
-#include <filesystem>
 #include <iostream>
 
 #include "common/localised.h"
@@ -13,6 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 
 namespace daymark::cli {
@@ -21,8 +21,7 @@ namespace {
 
 /// Explains why the clock file has no effect, or returns an empty text if it is valid.
 Translated doubt_about_clock(const std::string& path) {
-  std::error_code none;
-  if (!std::filesystem::exists(path, none)) {
+  if (!path_exists(path)) {
     return common_phrase::clock_file_missing;
   }
   if (parse_clock_offset(read_text(path, clock_file_bytes_max).value_or(""))) return {};

@@ -3,7 +3,6 @@
 
 #include <array>
 #include <cstdlib>
-#include <filesystem>
 
 #include "common/commands.h"
 #include "common/data_files.h"
@@ -15,6 +14,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/phrase.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/crypto/random.h"
@@ -101,14 +101,12 @@ Outcome<Exit> run_console(const ConsoleOptions& options, const Session& session)
 
 std::string console_file() {
   std::string installed = data_path("console.html");
-  std::error_code none;
-  if (std::filesystem::exists(installed, none)) return installed;
+  if (path_exists(installed)) return installed;
   return data_path("../build/console/console.html");
 }
 
 bool has_console() {
-  std::error_code none;
-  return std::filesystem::exists(console_file(), none);
+  return path_exists(console_file());
 }
 
 bool has_browser() {

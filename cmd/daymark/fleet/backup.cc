@@ -10,6 +10,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/backups.h"
 #include "daymark/node/installation/setup.h"
 
@@ -34,8 +35,7 @@ std::string default_backup_path(const installation::Directory& home, UnixMillis 
   std::erase(name, ':');
   const std::string path = home.root() + "/backups/" + name;
   std::string out = path;
-  std::error_code none;
-  for (int number = 2; std::filesystem::exists(out, none); ++number)
+  for (int number = 2; path_exists(out); ++number)
     out = fmt::format("{}-{}", path, number);
   return out;
 }

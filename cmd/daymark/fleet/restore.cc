@@ -12,6 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/errors.h"
 #include "daymark/crypto/key_file.h"
@@ -172,10 +173,9 @@ Outcome<Exit> run_restore(RestoreOptions options, const Session& session) {
   if (is_home) request.directory = home.part(installation::key::authority);
   if (request.backup.empty()) request.backup = request.directory;
   const installation::Directory saved = installation::saved_installation(request.backup);
-  std::error_code none;
-  const bool is_new_machine = !std::filesystem::exists(home.law(), none);
+  const bool is_new_machine = !path_exists(home.law());
   const installation::Directory& source = is_new_machine ? saved : home;
-  if (options.charter.empty() && !std::filesystem::exists(source.charter(), none)) {
+  if (options.charter.empty() && !path_exists(source.charter())) {
     return refuse(errc::usage_wrong, home.root(),
                   "There is no installation here, and the backup has no keys. Restore a backup "
                   "that was made with --with-keys, or pass --data-dir and --charter.");
@@ -193,7 +193,7 @@ Outcome<Exit> run_restore(RestoreOptions options, const Session& session) {
   if (!report.records.sealed.empty()) {
     return write_sealed_entries(request.directory, report.records.sealed, session);
   }
-  const bool copies_keys = is_home && is_new_machine && std::filesystem::exists(saved.law(), none);
+  const bool copies_keys = is_home && is_new_machine && path_exists(saved.law());
   if (copies_keys) DAYMARK_CHECK(installation::copy_keys_and_settings(saved, home));
   print_restore(request, report, copies_keys, session);
   return Exit::success;

@@ -1,5 +1,4 @@
 // daymark gate hook and daymark gate cdi: check containers that use GPUs before they start.
-#include <filesystem>
 
 #include "common/commands.h"
 #include "common/home.h"
@@ -9,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/gate/cluster/local_host.h"
 #include "daymark/gate/kernel/accelerator_devices.h"
 #include "daymark/gate/levels.h"
@@ -119,8 +119,7 @@ std::vector<std::string> nvidia_specifications() {
   std::vector<std::string> out;
   for (const char* const file : {"/etc/cdi/nvidia.yaml", "/etc/cdi/nvidia.json",
                                  "/var/run/cdi/nvidia.yaml", "/var/run/cdi/nvidia.json"}) {
-    std::error_code none;
-    if (std::filesystem::exists(file, none)) out.emplace_back(file);
+    if (path_exists(file)) out.emplace_back(file);
   }
   return out;
 }

@@ -20,6 +20,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/progress.h"
 #include "daymark/crypto/random.h"
 #include "daymark/evidence/tpm/tpm_binding.h"
@@ -275,8 +276,7 @@ Outcome<Exit> run_unseal(UnsealOptions& options, const Session& session) {
                   "program, but not both.");
   }
   // Check this before the owner releases a key.
-  std::error_code none;
-  if (std::filesystem::exists(options.out, none)) return refuse(errc::file_exists, options.out);
+  if (path_exists(options.out)) return refuse(errc::file_exists, options.out);
   return options.grant_file.empty() ? open_by_owner(options, session)
                                     : open_by_file(options, session);
 }

@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/device/errors.h"
 #include "daymark/device/inventory_json_internal.h"
@@ -52,11 +53,6 @@ Json problem_json(const Failure& failure, Language language) {
   return out;
 }
 
-template <class Value>
-Json shown_or_null(const std::optional<Value>& value) {
-  return value ? Json(*value) : Json(nullptr);
-}
-
 Json shown_json(const ShownChip& chip, Language language) {
   const device::Identity& identity = chip.identity;
   Json out{{"model", identity.model},
@@ -66,14 +62,14 @@ Json shown_json(const ShownChip& chip, Language language) {
            {"driver", identity.driver}};
   out.update(device::internal::to_json(chip.inventory));
   out["protection"] = device::internal::to_json(chip.inventory.protection);
-  out["watts"] = shown_or_null(chip.sample.watts);
-  out["energy_joules"] = shown_or_null(chip.sample.energy_joules);
-  out["busy"] = shown_or_null(chip.sample.busy);
-  out["clock_mhz"] = shown_or_null(chip.sample.clock_mhz);
-  out["memory_mhz"] = shown_or_null(chip.condition.memory_mhz);
-  out["celsius"] = shown_or_null(chip.condition.celsius);
-  out["memory_used"] = shown_or_null(chip.condition.memory_used);
-  out["processes"] = shown_or_null(chip.processes);
+  out["watts"] = value_or_null(chip.sample.watts);
+  out["energy_joules"] = value_or_null(chip.sample.energy_joules);
+  out["busy"] = value_or_null(chip.sample.busy);
+  out["clock_mhz"] = value_or_null(chip.sample.clock_mhz);
+  out["memory_mhz"] = value_or_null(chip.condition.memory_mhz);
+  out["celsius"] = value_or_null(chip.condition.celsius);
+  out["memory_used"] = value_or_null(chip.condition.memory_used);
+  out["processes"] = value_or_null(chip.processes);
   out["pci_id"] = identity.pci_id;
   out["peak"] = peak_json(chip.peak, language);
   out["parts"] = Json::array();

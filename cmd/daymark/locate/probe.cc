@@ -9,6 +9,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/random.h"
 #include "daymark/locate/errors.h"
 #include "daymark/locate/probes/results.h"
@@ -125,8 +126,7 @@ Outcome<Exit> save_results(const ProbeOptions& options, const std::vector<std::s
 
 Outcome<Exit> run_probes(const ProbeOptions& options, const Session& session) {
   DAYMARK_TRY(const Millis patience, duration_argument("--wait", options.wait));
-  std::error_code ignored;
-  if (std::filesystem::exists(options.file("results.json"), ignored)) {
+  if (path_exists(options.file("results.json"))) {
     return refuse(errc::usage_wrong, "--out",
                   options.out + " already has results. Choose another directory");
   }

@@ -16,6 +16,7 @@
 #include "daymark/authority/client/findings.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/seconds.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/charter/signer_sets.h"
 
@@ -42,10 +43,6 @@ struct FindingOptions {
   std::string appeal_within = "7d";
 };
 
-UnixMillis second_of(UnixMillis time) {
-  return {time.value / 1000 * 1000};
-}
-
 Outcome<void> add_evidence(const std::vector<std::string>& files, order::EvidenceKind kind,
                            order::FindingNotice& notice) {
   for (const std::string& file : files) {
@@ -62,7 +59,7 @@ Outcome<Exit> draft_finding(const FindingOptions& options, const Session& sessio
   notice.fleet = charter.fleet;
   notice.code = options.code;
   notice.rule = options.rule;
-  notice.issued = second_of(session.clock()->now());
+  notice.issued = whole_seconds(session.clock()->now());
   DAYMARK_TRY(const Millis within, duration_argument("--answer-within", options.answer_within));
   notice.answer_until = notice.issued + within;
   if (!options.chip.empty()) {
@@ -92,7 +89,7 @@ Outcome<Exit> answer_finding(const FindingOptions& options, const Session& sessi
   DAYMARK_TRY(order::NoticeFile file, about(order::parse_notice_file(bytes), options.file));
   Signers signers;
   DAYMARK_TRY(const auto owner, signers.open(options.keys.front()));
-  const UnixMillis now = second_of(session.clock()->now());
+  const UnixMillis now = whole_seconds(session.clock()->now());
   DAYMARK_TRY(file.answer, order::make_finding_answer(file.notice, now, options.text, *owner));
   DAYMARK_CHECK(write_file(options.file, order::print_notice_file(file)));
   session.print({{"file", options.file}, {"notice", to_hex(order::notice_hash(file.notice))}},
@@ -112,7 +109,7 @@ Outcome<order::FindingFile> read_or_decide(const FindingOptions& options,
                   "its geofence.'");
   }
   order::Decision decision;
-  decision.decided = second_of(clock.now());
+  decision.decided = whole_seconds(clock.now());
   decision.denies = !options.dismiss;
   decision.text = options.decision;
   DAYMARK_TRY(const Millis within, duration_argument("--appeal-within", options.appeal_within));

@@ -1,6 +1,5 @@
 // daymark order sign|submit|show|appeal: takes a drafted order to the log, explains it, and appeals
 // against it.
-#include <filesystem>
 
 #include "common/amending.h"
 #include "common/arguments.h"
@@ -21,6 +20,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/order/appeal.h"
 #include "daymark/order/charter/signer_sets.h"
 #include "daymark/order/check_order.h"
@@ -258,8 +258,7 @@ Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access, boo
 }
 
 Outcome<Exit> show_order(const SignOptions& options, const Session& session) {
-  std::error_code none;
-  const bool is_file = options.file.size() != 64 && std::filesystem::exists(options.file, none);
+  const bool is_file = options.file.size() != 64 && path_exists(options.file);
   if (client::is_hash_prefix(options.file) && !is_file)
     return show_timeline(options.file, options.authority, session);
   DAYMARK_TRY(const order::OrderFile file, read_order(options.file));

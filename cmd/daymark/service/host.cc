@@ -1,5 +1,4 @@
 // daymark service host: governs and meters all of this machine's GPUs in one service.
-#include <filesystem>
 
 #include "common/arguments.h"
 #include "common/chip_peak.h"
@@ -10,6 +9,7 @@
 #include "service/host_stocktake.h"
 
 #include "daymark/base/log.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/net/signals.h"
@@ -73,8 +73,7 @@ Outcome<node::ServiceOptions> service_options(const HostRunOptions& options,
 
 Outcome<Exit> run_host(HostRunOptions options, const Session& session) {
   const installation::Directory directory(home_folder(options.directory));
-  std::error_code none;
-  if (!std::filesystem::exists(directory.settings(), none)) {
+  if (!path_exists(directory.settings())) {
     return refuse(errc::installation_none, directory.root(),
                   "run `daymark up`, which creates an installation and also runs this service");
   }

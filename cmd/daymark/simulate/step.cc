@@ -2,7 +2,6 @@
 // served, and what a limit on the links or on the size of a cluster costs.
 #include "daymark/model/throughput/step.h"
 
-#include <filesystem>
 #include <map>
 
 #include "common/answer_printer.h"
@@ -12,6 +11,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/catalog/names.h"
 #include "daymark/catalog/training_runs.h"
 #include "daymark/model/impact/cluster_limit_estimate.h"
@@ -127,8 +127,7 @@ Outcome<throughput::StepWork> chosen_work(const TrainingOptions& options) {
 
 /// The published runs of the chosen catalogue, or the shipped ones if it has no such table.
 Outcome<std::vector<catalog::TrainingRun>> chosen_runs(const MachineOptions& options) {
-  std::error_code error;
-  const bool has_runs = std::filesystem::exists(options.catalog + "/training_runs.csv", error);
+  const bool has_runs = path_exists(options.catalog + "/training_runs.csv");
   return catalog::load_training_runs(has_runs ? options.catalog : data_path("catalog"));
 }
 

@@ -1,7 +1,6 @@
 // daymark up and daymark down: start and stop all of Daymark on this machine.
 #include "up/up.h"
 
-#include <filesystem>
 #include <functional>
 #include <sstream>
 #include <thread>
@@ -20,6 +19,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/temporary_directory.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/random.h"
@@ -292,8 +292,7 @@ Outcome<Exit> up(const UpOptions& options, const Session& session) {
 Outcome<Exit> down(const std::string& given, const Session& session) {
   const Language language = session.language();
   const installation::Directory directory(home_folder(given));
-  std::error_code none;
-  if (!std::filesystem::exists(directory.law(), none)) {
+  if (!path_exists(directory.law())) {
     return refuse(errc::installation_none, directory.root(),
                   up_phrase::no_installation.format(language));
   }

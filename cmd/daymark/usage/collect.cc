@@ -1,5 +1,4 @@
 // daymark usage collect: turns the collection of usage on or off for the whole fleet.
-#include <filesystem>
 
 #include "common/commands.h"
 #include "common/home.h"
@@ -9,6 +8,7 @@
 #include "daymark/authority/client/charter_history.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/random.h"
 #include "daymark/node/installation/usage_collection.h"
 #include "daymark/usage/billing/collection.h"
@@ -24,18 +24,13 @@ struct CollectOptions {
   AuthorityAccess authority;
 };
 
-bool is_on_this_machine(const std::string& file) {
-  std::error_code none;
-  return std::filesystem::exists(file, none);
-}
-
 Outcome<std::unique_ptr<crypto::Signer>> open_owner_key(const CollectOptions& options,
                                                         const order::Charter& charter,
                                                         Signers& signers, Language language) {
   const std::string named = options.key.empty() ? saved_key() : options.key;
   const std::string key =
       named.empty() ? installation::Directory(home_folder()).secret_key("owner") : named;
-  if (named.empty() && !is_on_this_machine(key))
+  if (named.empty() && !path_exists(key))
     return refuse(errc::usage_wrong, "--key", usage_phrase::collect_needs_owner.format(language));
   DAYMARK_TRY(std::unique_ptr<crypto::Signer> out, signers.open(key));
   const order::Party* const owner = charter.owner();
@@ -58,7 +53,7 @@ Outcome<crypto::ExchangePublicKey> recipient_of(const CollectOptions& options) {
 bool keeps_recipient(const CollectOptions& options, const authority::AuthorityClient& server,
                      const order::Charter& charter, ByteView setting) {
   if (options.off || !options.recipient.empty() ||
-      is_on_this_machine(installation::Directory(home_folder()).usage_key()))
+      path_exists(installation::Directory(home_folder()).usage_key()))
     return false;
   const auto earlier = client::earlier_charters(server, charter);
   return earlier && std::ranges::any_of(*earlier, [&](const std::vector<Byte>& encoded) {

@@ -10,6 +10,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/dossier/evidence_directory.h"
 #include "daymark/dossier/inputs.h"
@@ -54,7 +55,7 @@ Outcome<Exit> verify_dossier_page(DocumentOptions options, const Session& sessio
   DAYMARK_TRY(const std::string page, read_text(options.file, page_size_max));
   if (options.evidence.empty())
     options.evidence = std::filesystem::path(options.file).replace_extension(".files");
-  if (std::error_code none; !std::filesystem::exists(options.evidence, none)) {
+  if (!path_exists(options.evidence)) {
     return refuse(errc::usage_wrong, "--evidence",
                   verify_phrase::dossier_needs_evidence.format(language, options.evidence));
   }

@@ -8,6 +8,7 @@
 #include "verify/phrases.h"
 
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/bundle/format.h"
 #include "daymark/cbor/cose.h"
@@ -157,10 +158,9 @@ std::vector<std::size_t> argument_indexes(const Words& words, std::size_t first)
 }
 
 const FileKind* kind_to_verify(const std::filesystem::path& path, const Words& words) {
-  std::error_code none;
-  if (std::filesystem::exists(path / "authority.db", none)) return &backup_directory;
+  if (path_exists(path / "authority.db")) return &backup_directory;
   const bool has_signature = has_option(words, "--model-signature");
-  if (has_signature || std::filesystem::exists(path / "model.sig", none)) return &model_directory;
+  if (has_signature || path_exists(path / "model.sig")) return &model_directory;
   return kind_of_file(path, true);
 }
 
@@ -225,7 +225,7 @@ VerifyCommand resolve_verify(Words words) {
   const std::vector<std::size_t> files = argument_indexes(words, at + 1);
   if (files.empty() || is_command("verify " + words[files.front()])) return {words};
   for (const std::size_t index : files) {
-    if (std::error_code none; !std::filesystem::exists(words[index], none))
+    if (!path_exists(words[index]))
       return {words, verify_phrase::no_file.format_all(sanitise(words[index]))};
     const FileKind* const kind = kind_to_verify(words[index], words);
     if (kind == nullptr || kind->command.empty()) continue;

@@ -16,6 +16,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/text.h"
 #include "daymark/evidence/basis.h"
 #include "daymark/order/errors.h"
@@ -140,7 +141,7 @@ void print_checked(const usage::UsageProof& proof, const usage::Statement& state
   if (!signers.missing.empty()) json["proven"] = false;
   for (std::size_t i = 0; i < proof.chips.size(); ++i) {
     json["chips"][i]["id"] = to_hex(proof.chips[i].id.view());
-    json["chips"][i]["level"] = fmt::format("L{}", static_cast<unsigned>(proof.chips[i].level));
+    json["chips"][i]["level"] = level_name(proof.chips[i].level);
     json["chips"][i]["as_of"] = to_rfc3339(proof.chips[i].as_of);
   }
   session.print(json, summary + "\n" + usage::to_text(statement) +

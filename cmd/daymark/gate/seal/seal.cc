@@ -12,6 +12,8 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/level_name.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/progress.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
@@ -144,7 +146,7 @@ Outcome<Exit> release_data(const ReleaseOptions& options, const Session& session
   json["released"] = true;
   json["grant"] = out;
   json["ends"] = ends;
-  json["level"] = fmt::format("L{}", std::to_underlying(answer.level));
+  json["level"] = level_name(answer.level);
   json["trial"] = answer.under_trial;
   json["log"] = service.log_file();
   session.print(json, text_of_grant(json));
@@ -196,10 +198,9 @@ std::string text_of_log(const ReleaseLog& log) {
 }
 
 Outcome<Exit> show_releases(const std::string& named, const Session& session) {
-  std::error_code none;
   // Given a key file, show the log next to it.
   const std::string beside = sealing::release_log_of(named);
-  const std::string& file = std::filesystem::exists(beside, none) ? beside : named;
+  const std::string& file = path_exists(beside) ? beside : named;
   DAYMARK_TRY(const std::vector<Byte> content, read_file(file, sealing::log_size_max));
   if (!sealing::is_release_log(content)) return refuse(errc::sealing_form, file);
   DAYMARK_TRY(const ReleaseLog log, sealing::read_log(content));

@@ -129,6 +129,18 @@ Outcome<json> read_json(std::string_view text, std::string subject) {
                 is_syntax_right ? std::string() : short_syntax_error(syntax.problem()));
 }
 
+nlohmann::ordered_json text_or_null(std::string_view text) {
+  return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
+}
+
+nlohmann::ordered_json time_or_null(const std::optional<UnixMillis>& time) {
+  return text_or_null(time ? to_rfc3339(*time) : "");
+}
+
+nlohmann::ordered_json time_or_null(UnixMillis time) {
+  return text_or_null(time.value != 0 ? to_rfc3339(time) : "");
+}
+
 std::string shown_json(const json& value) {
   constexpr std::size_t most = 40;
   if (value.is_object()) return "an object";

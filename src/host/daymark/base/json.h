@@ -47,6 +47,17 @@ inline constexpr int json_depth_max = 32;
 /// Like print_json(), with an escape sequence for each character that is not ASCII.
 [[nodiscard]] std::string print_ascii_json(const nlohmann::ordered_json& value, int indent = -1);
 
+/// These give null for a missing value or an empty text. Times are in RFC 3339 form.
+template <class Value>
+[[nodiscard]] nlohmann::ordered_json value_or_null(const std::optional<Value>& value) {
+  return value ? nlohmann::ordered_json(*value) : nlohmann::ordered_json();
+}
+
+[[nodiscard]] nlohmann::ordered_json text_or_null(std::string_view text);
+[[nodiscard]] nlohmann::ordered_json time_or_null(const std::optional<UnixMillis>& time);
+/// For structures in which the time 0 stands for none.
+[[nodiscard]] nlohmann::ordered_json time_or_null(UnixMillis time);
+
 /// A value as a message shows it: at most 40 bytes, or "an object" or "a list".
 [[nodiscard]] std::string shown_json(const nlohmann::json& value);
 

@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/governor/errors.h"
 
 namespace daymark::governor {
@@ -19,11 +20,6 @@ namespace {
 constexpr std::size_t counter_text_max = 32;
 constexpr std::size_t length_size = sizeof(std::uint32_t);
 constexpr std::size_t slot_file_size = length_size + slot_size_max;
-
-bool exists(const std::string& path) {
-  std::error_code ignored;
-  return std::filesystem::exists(path, ignored);
-}
 
 std::uintmax_t size_of_file(const std::string& path) {
   std::error_code failed;
@@ -108,7 +104,7 @@ Result<void> FileStorage::finish(const Digest& seal) {
 Result<ByteView> FileStorage::load(unsigned index) {
   const std::string path = slot_path(index);
   content_.clear();
-  if (!exists(path)) return ByteView();
+  if (!path_exists(path)) return ByteView();
   auto content = read_file(path, slot_file_size);
   if (!content) return fail(errc::gov_storage);
   content_ = *std::move(content);
@@ -118,7 +114,7 @@ Result<ByteView> FileStorage::load(unsigned index) {
 }
 
 Result<std::uint64_t> FileStorage::counter() {
-  if (!exists(counter_path())) return 0;
+  if (!path_exists(counter_path())) return 0;
   const auto text = read_text(counter_path(), counter_text_max);
   if (!text) return fail(errc::gov_storage);
   std::uint64_t value = 0;

@@ -11,6 +11,7 @@
 #include "daymark/base/clock_offset.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/net/clock_follower.h"
 #include "daymark/net/errors.h"
 
@@ -96,9 +97,7 @@ Outcome<Millis> read_clock_offset(const std::string& file) {
 
 Outcome<ClockDirectory> lock_clock(const ClockAdvance& request, Clock& real_time) {
   // Services may run before the file exists. If neither exists, the name is probably mistyped.
-  std::error_code ignored;
-  if (std::filesystem::exists(request.clock_file + ".services", ignored) &&
-      !std::filesystem::exists(request.clock_file, ignored))
+  if (path_exists(request.clock_file + ".services") && !path_exists(request.clock_file))
     (void)write_new_file(request.clock_file, bytes_of("0\n"));
   DAYMARK_CHECK(read_clock_offset(request.clock_file));
   DAYMARK_TRY(ClockDirectory directory, ClockDirectory::open(request.clock_file));

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <filesystem>
 #include <memory>
 #include <optional>
 
@@ -12,6 +11,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/net/certificates.h"
@@ -149,10 +149,7 @@ Outcome<ssl::context> server_context(const TlsIdentity& identity) {
 }
 
 std::string system_ca_bundle(const std::string& root) {
-  const auto exists = [&](const char* path) {
-    std::error_code ignored;
-    return std::filesystem::exists(root + path, ignored);
-  };
+  const auto exists = [&](const char* path) { return path_exists(root + path); };
   const bool chosen = ::secure_getenv(::X509_get_default_cert_file_env()) != nullptr ||
                       ::secure_getenv(::X509_get_default_cert_dir_env()) != nullptr;
   if (chosen || exists(::X509_get_default_cert_file()) || exists(::X509_get_default_cert_dir())) {

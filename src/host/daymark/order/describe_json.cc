@@ -101,10 +101,6 @@ OrderedJson content_json(const OrderView& view) {
   return nullptr;
 }
 
-OrderedJson optional_time(UnixMillis time) {
-  return time.value == 0 ? OrderedJson(nullptr) : OrderedJson(to_rfc3339(time));
-}
-
 OrderedJson signers_json(const OrderView& view) {
   OrderedJson out = OrderedJson::array();
   for (std::size_t i = 0; i < view.charter->party_count; ++i) {
@@ -131,8 +127,8 @@ std::string order_to_json(const OrderView& view) {
       {"prev", order.has_prev ? OrderedJson(to_hex(order.prev)) : OrderedJson(nullptr)},
       {"issued", to_rfc3339(order.issued)},
       {"expires", to_rfc3339(order.expires)},
-      {"not_before", optional_time(order.not_before)},
-      {"until", optional_time(order.until)},
+      {"not_before", time_or_null(order.not_before)},
+      {"until", time_or_null(order.until)},
       {"count", order.count},
       {"commitment", to_hex(order.commitment)},
       {"signers", signers_json(view)},

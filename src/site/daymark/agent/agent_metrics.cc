@@ -8,14 +8,11 @@
 
 #include "daymark/agent/words.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/seconds.h"
 
 namespace daymark::agent {
 
 namespace {
-
-double in_seconds(Millis span) {
-  return static_cast<double>(span.value) / 1000;
-}
 
 /// Returns the seconds until the first announced change takes effect. That is an amendment, or else
 /// an order or stricter terms.
@@ -23,11 +20,11 @@ std::optional<double> next_announced(const AgentState& state, bool amendment) {
   const governor::Status& status = state.status.status;
   std::optional<double> out;
   if (!amendment && status.queued.id != 0) {
-    out = in_seconds(status.queued.not_before - status.clock.latest);
+    out = seconds_in(status.queued.not_before - status.clock.latest);
   }
   for (std::size_t i = 0; i < status.pending_count; ++i) {
     if ((status.pending[i].kind == order::OrderKind::amend) != amendment) continue;
-    const double left = in_seconds(status.pending[i].binds_at - status.clock.latest);
+    const double left = seconds_in(status.pending[i].binds_at - status.clock.latest);
     out = out ? std::min(*out, left) : left;
   }
   return out;
@@ -36,7 +33,7 @@ std::optional<double> next_announced(const AgentState& state, bool amendment) {
 std::optional<double> licence_left(const AgentState& state) {
   const governor::Status& status = state.status.status;
   if (status.current.id == 0) return std::nullopt;
-  return in_seconds(status.current.not_after - status.clock.latest);
+  return seconds_in(status.current.not_after - status.clock.latest);
 }
 
 using Figure = std::optional<double>;
@@ -65,7 +62,7 @@ const std::array gauges{
            "Remaining grace period: seconds of powered-on time allowed without a licence or signed "
            "time",
            [](const AgentState& state) -> Figure {
-             return in_seconds(state.status.status.grace_left);
+             return seconds_in(state.status.status.grace_left);
            }},
     Family{"time_fresh", "1 if the GPU has recent signed timestamps, otherwise 0",
            [](const AgentState& state) -> Figure { return state.status.status.clock.fresh; }},

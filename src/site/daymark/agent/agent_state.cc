@@ -12,10 +12,6 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json time_or_null(UnixMillis time) {
-  return time.value == 0 ? Json(nullptr) : Json(to_rfc3339(time));
-}
-
 Json clock_json(const governor::ClockReading& clock) {
   return {{"fresh", clock.fresh},
           {"earliest", time_or_null(clock.earliest)},

@@ -1,6 +1,5 @@
 #include "daymark/agent/governor_host.h"
 
-#include <filesystem>
 #include <optional>
 #include <system_error>
 #include <utility>
@@ -12,6 +11,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/log.h"
 #include "daymark/base/mutex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/file_digest.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/evidence/tpm/tpm_verdict.h"
@@ -25,16 +25,11 @@ namespace daymark::agent {
 
 namespace {
 
-bool is_there(const std::string& path) {
-  std::error_code ignored;
-  return std::filesystem::exists(path, ignored);
-}
-
 /// Only a new GPU gets a key, because a new key cannot read the state that the old one sealed.
 Outcome<crypto::SecretKey> load_or_make_key(const std::string& folder, Random& random) {
   const std::string path = folder + "/chip.key";
-  if (!is_there(path)) {
-    if (is_there(folder + "/chip.pub") || is_there(folder + "/counter")) {
+  if (!path_exists(path)) {
+    if (path_exists(folder + "/chip.pub") || path_exists(folder + "/counter")) {
       return refuse(errc::file_not_opened, path,
                     "The GPU's key is missing, so put the file back. If it is lost, enrol this GPU "
                     "again: move " +
@@ -70,7 +65,7 @@ Outcome<Base> open_base(const GovernorGround& wanted, Random& random) {
   DAYMARK_TRY(auto files, governor::FileStorage::open(wanted.folder));
   Base out{std::move(files), std::nullopt, {}, {}};
   const char* const other = wanted.tcti.empty() ? "/chip.tpm" : "/chip.key";
-  if (is_there(wanted.folder + other)) return refuse(errc::agent_key_kept, wanted.folder);
+  if (path_exists(wanted.folder + other)) return refuse(errc::agent_key_kept, wanted.folder);
   DAYMARK_TRY(out.platform.firmware, wanted.program ? *wanted.program : own_program());
   out.platform.maker = wanted.maker;
   out.platform.peak = wanted.peak;

@@ -9,6 +9,7 @@
 #include "daymark/agent/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/governor/first_stage.h"
 #include "daymark/os/process.h"
 
@@ -51,9 +52,8 @@ Outcome<std::vector<Byte>> read_maker_sector(const std::string& path) {
 }
 
 Outcome<void> prepare_flash(const std::string& path, const MachineOptions& options) {
-  std::error_code none;
   DAYMARK_TRY(const std::vector<Byte> image, read_file(options.image, sector_size));
-  if (!fs::exists(path, none)) {
+  if (!path_exists(path)) {
     DAYMARK_CHECK(write_file(path, make_flash(options.page, image), FileMode::secret));
   }
   DAYMARK_CHECK(fill_up(path));

@@ -10,6 +10,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 
 namespace daymark::agent {
 
@@ -52,8 +53,7 @@ Outcome<Outbox> Outbox::open(std::string folder) {
   for (const std::uint64_t number : numbers) {
     Outcome<std::vector<Byte>> receipt = read_file(out.path_of(number), receipt_size_max);
     // Another agent may have sent it meanwhile.
-    std::error_code none;
-    if (!receipt && !fs::exists(out.path_of(number), none)) continue;
+    if (!receipt && !path_exists(out.path_of(number))) continue;
     DAYMARK_TRY(out.waiting_[number], std::move(receipt));
   }
   if (!out.waiting_.empty()) out.next_ = out.waiting_.rbegin()->first + 1;

@@ -3,6 +3,7 @@
 
 #include "daymark/audit/host_audit.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 #include "daymark/device/inventory_json_internal.h"
 
@@ -15,14 +16,6 @@ using Json = nlohmann::ordered_json;
 std::string_view switch_name(Switch state) {
   if (state == Switch::unknown) return "unknown";
   return state == Switch::on ? "on" : "off";
-}
-
-Json text_or_null(const std::string& text) {
-  return text.empty() ? Json(nullptr) : Json(text);
-}
-
-Json number_or_null(const std::optional<int>& number) {
-  return number ? Json(*number) : Json(nullptr);
 }
 
 Json accelerators_json(const HostFiles& files) {
@@ -82,7 +75,7 @@ Json versions_json(const HostAudit& audit) {
 Json levels_json(const HostAudit& audit) {
   Json out = Json::array();
   for (const LevelReadiness& one : audit.levels) {
-    out.push_back({{"level", fmt::format("L{}", static_cast<unsigned>(one.level))},
+    out.push_back({{"level", level_name(one.level)},
                    {"reachable", one.reachable()},
                    {"present", one.present},
                    {"missing", one.missing},
@@ -105,9 +98,9 @@ Json host_json(const HostFiles& files) {
           {"setup_mode", switch_name(files.setup_mode)},
           {"iommu_groups", files.iommu_groups},
           {"lockdown", text_or_null(files.lockdown)},
-          {"ptrace_scope", number_or_null(files.ptrace_scope)},
-          {"sysrq", number_or_null(files.sysrq)},
-          {"kexec_load_disabled", number_or_null(files.kexec_disabled)},
+          {"ptrace_scope", value_or_null(files.ptrace_scope)},
+          {"sysrq", value_or_null(files.sysrq)},
+          {"kexec_load_disabled", value_or_null(files.kexec_disabled)},
           {"tpm", tpm_json(files)}};
 }
 

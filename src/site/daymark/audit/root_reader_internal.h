@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 
 namespace daymark::audit {
@@ -40,10 +41,7 @@ class RootReader {
     return value;
   }
 
-  [[nodiscard]] bool exists(const std::string& path) const {
-    std::error_code ignored;
-    return std::filesystem::exists(root_ + path, ignored);
-  }
+  [[nodiscard]] bool exists(const std::string& path) const { return path_exists(root_ + path); }
 
   /// Like exists(), but also true for a dangling symbolic link.
   [[nodiscard]] bool has(const std::string& path) const {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
-#include <filesystem>
 #include <future>
 #include <sstream>
 
@@ -11,6 +10,7 @@
 #include <unistd.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/device/matching.h"
 
@@ -48,9 +48,7 @@ struct KfdDevice {
 /// The runtime counts the nodes that are GPUs and that this process may read.
 std::vector<KfdDevice> read_kfd_devices(const std::string& nodes) {
   std::vector<KfdDevice> out;
-  std::error_code none;
-  for (unsigned node = 0; std::filesystem::exists(fmt::format("{}/{}", nodes, node), none);
-       ++node) {
+  for (unsigned node = 0; path_exists(fmt::format("{}/{}", nodes, node)); ++node) {
     auto properties = kfd_properties(fmt::format("{}/{}", nodes, node));
     if (properties["simd_count"] == 0) continue;
     const std::uint64_t location = properties["location_id"];

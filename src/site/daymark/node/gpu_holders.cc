@@ -9,6 +9,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/node/job_claims.h"
 #include "daymark/node/job_names.h"
@@ -58,9 +59,7 @@ std::string cgroup_of(const JobNote& note, const CgroupsByJob& cgroups) {
   if (found == cgroups.end()) found = cgroups.find("slurm:" + note.sluid);
   if (found == cgroups.end()) return "";
   // The step of a batch script lasts as long as the job.
-  std::error_code failed;
-  const bool lasts = !note.has_cgroup_only_in_steps ||
-                     std::filesystem::exists(found->second + "/step_batch", failed);
+  const bool lasts = !note.has_cgroup_only_in_steps || path_exists(found->second + "/step_batch");
   return lasts ? found->second : "";
 }
 

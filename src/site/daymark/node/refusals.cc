@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/usage/opening_record.h"
 #include "daymark/usage/refused_attempt.h"
 
@@ -111,8 +112,7 @@ class DenialMeter {
 }  // namespace
 
 Outcome<bool> leave_labels(const std::string& file, const std::vector<usage::JobLabel>& labels) {
-  std::error_code none;
-  if (std::filesystem::exists(file, none)) return false;
+  if (path_exists(file)) return false;
   std::string lines;
   for (const usage::JobLabel& label : labels)
     lines += usage::print_job_label(label);

@@ -10,6 +10,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/time.h"
 #include "daymark/base/timer.h"
 #include "daymark/cbor/errors.h"
@@ -101,8 +102,7 @@ void SummarySender::load(const crypto::ExchangePublicKey& reader) {
   billing::Day first = 0;
   std::istringstream(progress_) >> key >> first;
   unsent_ = {days_.lower_bound(key == to_hex(reader.bytes) ? first : 0), days_.end()};
-  std::error_code none;
-  is_closed_ = std::filesystem::exists(files_.path_of(closed_file), none);
+  is_closed_ = path_exists(files_.path_of(closed_file));
 }
 
 /// The first record after a start goes out at once, so that a new GPU soon shows in a statement.

@@ -1,9 +1,9 @@
 #include "daymark/tpm/port.h"
 
-#include <filesystem>
 #include <system_error>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/governor/errors.h"
 #include "daymark/tpm/errors.h"
 
@@ -51,8 +51,7 @@ Port::~Port() {
 Outcome<Port> Port::open(const PortOptions& options, Random& random) {
   DAYMARK_TRY(Tpm tpm, Tpm::open(options.tcti));
   const std::string path = sealed_path(options);
-  std::error_code ignored;
-  const bool there = std::filesystem::exists(path, ignored);
+  const bool there = path_exists(path);
   DAYMARK_TRY(ChipKey key, there ? open_chip_key(tpm, path) : make_chip_key(tpm, options, random));
   Port out(std::move(tpm), key, path);
   crypto::erase(key.secrets.chip.seed);

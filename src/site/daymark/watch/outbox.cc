@@ -1,12 +1,12 @@
 #include "daymark/watch/outbox.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <set>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 
@@ -139,7 +139,7 @@ Outcome<Json> read_outbox_state(const std::string& file) {
 
 Outcome<Outbox> Outbox::open(std::string file, std::span<const std::string> destinations) {
   Json state{{"events", Json::object()}, {"queues", Json::object()}};
-  if (std::error_code none; std::filesystem::exists(file, none)) {
+  if (path_exists(file)) {
     DAYMARK_TRY(state, read_outbox_state(file));
   }
   Outbox out(std::move(file), state);

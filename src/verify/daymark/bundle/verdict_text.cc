@@ -9,6 +9,7 @@
 
 namespace daymark::bundle::phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/base/level_name.h"
 #include "daymark/bundle/phrases.def"
 #undef DAYMARK_PHRASE
 }  // namespace daymark::bundle::phrase
@@ -18,10 +19,6 @@ namespace daymark::bundle {
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-std::string level_name(Level level) {
-  return fmt::format("L{}", static_cast<unsigned>(level));
-}
 
 evidence::Strength strength_of(const Statement& statement, const BundleVerdict& verdict) {
   const bool counts = statement.basis && verdict.result != BundleResult::refused;

@@ -15,10 +15,6 @@ using Json = nlohmann::ordered_json;
 
 constexpr std::size_t findings_shown = 20;
 
-Json moment(UnixMillis time) {
-  return time.value == 0 ? Json(nullptr) : Json(to_rfc3339(time));
-}
-
 std::uint64_t signed_allocations(const Verification& verification) {
   return static_cast<std::uint64_t>(std::ranges::count_if(
       verification.pods,
@@ -30,14 +26,14 @@ Json allocation_json(const VerifiedAllocation& allocation) {
           {"job", allocation.name.empty() ? Json(nullptr) : Json(allocation.name)},
           {"chips", allocation.chips},
           {"signed_by", allocation.signers},
-          {"opened", moment(allocation.opened)},
-          {"closed", moment(allocation.closed)}};
+          {"opened", time_or_null(allocation.opened)},
+          {"closed", time_or_null(allocation.closed)}};
 }
 
 Json finding_json(const Finding& finding, Language language) {
   return {{"entry", finding.entry},
           {"pod", to_hex(finding.job.view())},
-          {"time", moment(finding.time)},
+          {"time", time_or_null(finding.time)},
           {"code", static_cast<unsigned>(finding.code)},
           {"name", entry_of(finding.code).name},
           {"text", sentence(finding.code, language)}};
@@ -57,7 +53,7 @@ std::string to_json(const Verification& verification, Language language) {
                  {"root", to_hex(verification.head.root)},
                  {"level", "L1"},
                  {"most_chips", verification.most},
-                 {"most_at", moment(verification.most_at)},
+                 {"most_at", time_or_null(verification.most_at)},
                  {"open_chips", verification.open_chips},
                  {"noted", verification.noted},
                  {"unbounded", verification.unbounded},

@@ -4,6 +4,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_width.h"
 #include "daymark/base/time.h"
@@ -18,10 +19,6 @@ namespace {
 
 using OrderedJson = nlohmann::ordered_json;
 
-std::string level_name(Level level) {
-  return fmt::format("L{}", static_cast<unsigned>(level));
-}
-
 std::string_view bearing_name(Bearing bearing) {
   switch (bearing) {
     case Bearing::proves: return "proves";
@@ -30,10 +27,6 @@ std::string_view bearing_name(Bearing bearing) {
     case Bearing::open: break;
   }
   return "open";
-}
-
-OrderedJson text_or_nothing(const std::string& text) {
-  return text.empty() ? OrderedJson(nullptr) : OrderedJson(text);
 }
 
 class Printer {
@@ -52,10 +45,10 @@ class Printer {
       control.push_back(paragraphs(answer));
     return {{"form", dossier_.form.name},
             {"as_of", to_rfc3339(dossier_.as_of)},
-            {"place", text_or_nothing(dossier_.place)},
+            {"place", text_or_null(dossier_.place)},
             {"summary", say(summary_of(dossier_))},
-            {"submitter", text_or_nothing(dossier_.submitter)},
-            {"recipient", text_or_nothing(dossier_.recipient)},
+            {"submitter", text_or_null(dossier_.submitter)},
+            {"recipient", text_or_null(dossier_.recipient)},
             {"serials", dossier_.serials},
             {"max_age_s", dossier_.max_age.value / 1000},
             {"simulation", dossier_.files.simulation_root.has_value()},
@@ -139,7 +132,7 @@ class Printer {
     for (const Exemption& one : dossier_.exemptions) {
       out.push_back({{"proof", kind_of(one.proof).name},
                      {"reason", statement(one.reason)},
-                     {"refuted_by", text_or_nothing(one.refuted_by)}});
+                     {"refuted_by", text_or_null(one.refuted_by)}});
     }
     return out;
   }
@@ -183,12 +176,12 @@ class Printer {
             {"sha256", to_hex(exhibit.sha256)},
             {"bearing", bearing_name(finding.bearing)},
             {"reason", reason(finding.reason)},
-            {"words", text_or_nothing(say(finding.words))},
+            {"words", text_or_null(say(finding.words))},
             {"level", level_name(finding.level)},
             {"as_of", dated ? OrderedJson(to_rfc3339(finding.as_of)) : OrderedJson(nullptr)},
-            {"by", text_or_nothing(finding.by)},
+            {"by", text_or_null(finding.by)},
             {"files", finding.files},
-            {"check", text_or_nothing(exhibit.command)}};
+            {"check", text_or_null(exhibit.command)}};
   }
 
   [[nodiscard]] OrderedJson file(const Exhibit& exhibit) const {
@@ -197,7 +190,7 @@ class Printer {
                     {"bytes", exhibit.size},
                     {"kind", say(title_of(exhibit.kind))},
                     {"problem", reason(exhibit.problem)},
-                    {"problem_words", text_or_nothing(exhibit.problem_words)}};
+                    {"problem_words", text_or_null(exhibit.problem_words)}};
     if (!exhibit.verdict.empty()) out["verdict"] = exhibit.verdict;
     return out;
   }

@@ -5,6 +5,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/staging_directory.h"
 #include "daymark/dossier/errors.h"
 
@@ -17,9 +18,7 @@ namespace fs = std::filesystem;
 constexpr const char* copy_extension = ".files";
 
 bool is_skipped(const fs::path& path) {
-  std::error_code none;
-  const bool is_copy =
-      path.extension() == copy_extension && fs::exists(path / checksums_file, none);
+  const bool is_copy = path.extension() == copy_extension && path_exists(path / checksums_file);
   return is_copy || path.filename().string().starts_with('.');
 }
 

@@ -9,6 +9,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/evidence/question.h"
@@ -55,13 +56,12 @@ Outcome<DeclaredPlace> countries_named(std::string_view text, bool is_excluded,
 /// Returns the name that a file has in the evidence directory, or will have in the copy of it.
 Outcome<std::string> name_in_evidence(const std::string& option, const std::string& path,
                                       const std::string& evidence) {
-  std::error_code none;
   const fs::path inside = fs::absolute(path).lexically_relative(fs::absolute(evidence));
-  if (!inside.empty() && *inside.begin() != ".." && fs::exists(evidence / inside, none)) {
+  if (!inside.empty() && *inside.begin() != ".." && path_exists(evidence / inside)) {
     return inside.string();
   }
   std::string name = fs::path(path).filename().string();
-  if (fs::exists(fs::path(evidence) / name, none)) {
+  if (path_exists(fs::path(evidence) / name)) {
     return refuse(
         errc::usage_wrong, option,
         fmt::format("The evidence directory already contains a file named {}. Rename one of them.",
@@ -80,8 +80,7 @@ bool is_built_in_form(const std::string& name) {
 Outcome<Form> load_form(const std::string& name, const std::string& directory) {
   if (!is_built_in_form(name)) return form_at(name);
   const std::string path = directory + "/" + name + ".json";
-  std::error_code none;
-  if (!fs::exists(path, none)) return refuse(errc::dossier_form_unknown, name);
+  if (!path_exists(path)) return refuse(errc::dossier_form_unknown, name);
   return form_at(path);
 }
 

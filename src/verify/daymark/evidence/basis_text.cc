@@ -10,6 +10,7 @@
 
 namespace daymark::evidence::phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
+#include "daymark/base/level_name.h"
 #include "daymark/evidence/phrases.def"
 #undef DAYMARK_PHRASE
 }  // namespace daymark::evidence::phrase
@@ -110,7 +111,7 @@ nlohmann::ordered_json to_json(const Basis& basis) {
     if (basis.rests_on(one.source)) out["sources"].push_back(one.name);
   out["level"] = nullptr;
   out["as_of"] = nullptr;
-  if (basis.shown() > 0) out["level"] = fmt::format("L{}", static_cast<unsigned>(basis.level()));
+  if (basis.shown() > 0) out["level"] = level_name(basis.level());
   if (basis.time().value != 0) out["as_of"] = to_rfc3339(basis.time());
   return out;
 }

@@ -6,6 +6,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 
 namespace daymark::evidence {
@@ -18,14 +19,6 @@ using nlohmann::ordered_json;
 std::string_view revocation_status(const RevocationFinding& finding) {
   if (finding.good()) return "good";
   return finding.revoked() ? "revoked" : "unknown";
-}
-
-std::string level_name(Level level) {
-  return fmt::format("L{}", static_cast<unsigned>(level));
-}
-
-ordered_json text_or_null(std::string_view text) {
-  return text.empty() ? ordered_json(nullptr) : ordered_json(text);
 }
 
 ordered_json json_of(const GenuineDevice& device) {
@@ -66,10 +59,6 @@ ordered_json json_of(const Answer& answer) {
   const bool judged = answer.finding != Finding::not_judged;
   return {{"finding", name_of(answer.finding)},
           {"reason", judged ? ordered_json(entry_of(answer.reason.code).name) : nullptr}};
-}
-
-ordered_json time_or_null(const std::optional<UnixMillis>& time) {
-  return time ? ordered_json(to_rfc3339(*time)) : ordered_json(nullptr);
 }
 
 ordered_json json_of(const std::vector<RevocationFinding>& findings) {

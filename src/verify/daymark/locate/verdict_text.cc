@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 #include "daymark/locate/verdict.h"
 
@@ -56,7 +57,7 @@ std::string to_json(const PlaceVerdict& verdict, Language language) {
   out["verdict"] = to_text(verdict.verdict);
   out["reason"] = reason_json(verdict.reason, language);
   out["zone"] = verdict.zone;
-  out["level"] = fmt::format("L{}", static_cast<unsigned>(verdict.level));
+  out["level"] = level_name(verdict.level);
   out["as_of"] = verdict.as_of ? ordered_json(to_rfc3339(*verdict.as_of)) : ordered_json(nullptr);
   out["speed_km_per_ms"] = verdict.speed.km_per_ms;
   out["faults"] = verdict.faults;

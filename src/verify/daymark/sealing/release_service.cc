@@ -8,6 +8,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/sealing/sealed_file.h"
 #include "daymark/usage/append_internal.h"
 
@@ -16,8 +17,7 @@ namespace daymark::sealing {
 namespace {
 
 Outcome<std::vector<Byte>> read_or_begin_log(const std::string& file, ByteView header) {
-  std::error_code ignored;
-  if (!std::filesystem::exists(file, ignored)) return begin_log(header);
+  if (!path_exists(file)) return begin_log(header);
   return read_file(file, log_size_max);
 }
 

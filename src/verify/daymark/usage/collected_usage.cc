@@ -2,9 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 
 #include "daymark/base/errors.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/ledger/errors.h"
 #include "daymark/usage/activity_file.h"
 #include "daymark/usage/disclosure/disclosure_format_internal.h"
@@ -180,9 +180,7 @@ Outcome<void> CollectedUsage::read_labels(const std::string& installation_file,
   DAYMARK_TRY(labels, chips.empty() ? read_job_labels(installation_file)
                                     : read_labels_of(installation_file, jobs));
   if (!files.labels.empty()) {
-    std::error_code ignored;
-    if (!std::filesystem::exists(files.labels, ignored))
-      return refuse(errc::file_not_opened, files.labels);
+    if (!path_exists(files.labels)) return refuse(errc::file_not_opened, files.labels);
     DAYMARK_TRY(JobLabels more, read_job_labels(files.labels));
     labels.merge(more);
   }

@@ -5,6 +5,7 @@
 #include <memory>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/governor/documents.h"
@@ -76,7 +77,7 @@ std::string checkpoint_file_of(const std::string& records_file) {
 
 Outcome<std::vector<LedgerCheckpoint>> read_checkpoints(const std::string& path) {
   std::vector<LedgerCheckpoint> out;
-  if (std::error_code none; !std::filesystem::exists(path, none)) return out;
+  if (!path_exists(path)) return out;
   DAYMARK_TRY(const std::vector<Byte> content, read_file(path, std::size_t{1} << 30U));
   for (std::size_t at = 0; at < content.size();) {
     cbor::Reader in(ByteView(content).subspan(at));

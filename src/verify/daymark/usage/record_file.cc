@@ -4,6 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/usage/append_internal.h"
 
 namespace daymark::usage {
@@ -24,8 +25,7 @@ ByteView next_record(ByteView content, std::size_t& at) {
 }
 
 Outcome<std::vector<Byte>> content_of(const std::string& path) {
-  std::error_code failed;
-  if (!fs::exists(path, failed)) return std::vector<Byte>{};
+  if (!path_exists(path)) return std::vector<Byte>{};
   return read_file(path, record_file_max);
 }
 

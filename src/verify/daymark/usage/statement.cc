@@ -7,6 +7,7 @@
 
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/json.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
@@ -68,10 +69,6 @@ ordered_json sums_json(const ledger::Sums& use) {
           {"joules", use.joules.value},
           {"flop_low", static_cast<double>(use.ops_low.value) * operations_counted},
           {"flop_high", static_cast<double>(use.ops_high.value) * operations_counted}};
-}
-
-double seconds_in(Millis span) {
-  return static_cast<double>(span.value) / 1000;
 }
 
 ordered_json time_json(const std::optional<GpuTime>& time) {

@@ -10,6 +10,7 @@
 #include "daymark/authority/storage/residence.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/tlog/errors.h"
 #include "daymark/tlog/log_disk.h"
 
@@ -34,8 +35,7 @@ Outcome<tlog::FolderLock> take_grants_lock(const std::string& folder) {
 }  // namespace
 
 Outcome<Grants> GrantFolder::read() const {
-  std::error_code ignored;
-  if (!std::filesystem::exists(file(), ignored)) return Grants{};
+  if (!path_exists(file())) return Grants{};
   DAYMARK_TRY(const std::vector<Byte> bytes, read_secret(file(), grants_size_max));
   return about(Grants::parse(text_of(bytes)), file());
 }

@@ -1,7 +1,5 @@
 #include "daymark/authority/access/grant_store.h"
 
-#include <filesystem>
-
 #include "daymark/authority/access/grant_folder.h"
 #include "daymark/authority/postgres/grants.h"
 #include "daymark/authority/postgres/state.h"
@@ -9,6 +7,7 @@
 #include "daymark/authority/service.h"
 #include "daymark/authority/storage/residence.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 
 namespace daymark::authority {
 
@@ -28,9 +27,8 @@ Outcome<GrantStore> open_grant_store(const std::string& directory,
   }
   DAYMARK_CHECK(check_usable(state, directory));
   out.grants = std::make_unique<WatchedGrants>(GrantFolder(directory));
-  std::error_code ignored;
-  out.is_unused = !std::filesystem::exists(directory + "/authority.db", ignored) &&
-                  !std::filesystem::exists(directory + "/register.key", ignored);
+  out.is_unused =
+      !path_exists(directory + "/authority.db") && !path_exists(directory + "/register.key");
   return out;
 }
 

@@ -10,6 +10,7 @@
 #include "daymark/authority/orders/denial_cases.h"
 #include "daymark/authority/orders/finding_desk.h"
 #include "daymark/authority/protocol/batch_terms.h"
+#include "daymark/base/seconds.h"
 #include "daymark/order/content_writer.h"
 #include "daymark/order/draft.h"
 
@@ -63,11 +64,6 @@ Outcome<void> drop_listed_denials(BatchTerms& terms, const Denials& active, Reco
 void add_times(const order::IssueTimes& from, order::IssueTimes& into) {
   for (std::size_t i = 0; i < into.size(); ++i)
     into[i] = std::max(into[i], from[i]);
-}
-
-/// Whole seconds, which is what the wire carries.
-UnixMillis whole_seconds(UnixMillis time) {
-  return {time.value / 1000 * 1000};
 }
 
 /// The leaves of a batch one after the other.

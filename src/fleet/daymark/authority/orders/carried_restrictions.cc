@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "daymark/authority/protocol/errors.h"
+#include "daymark/base/seconds.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/order/voucher.h"
 
@@ -15,10 +16,6 @@ using order::RestrictionKind;
 
 /// A chip keeps no more.
 constexpr std::size_t carried_denials_max = 4;
-
-UnixMillis as_signed(UnixMillis time) {
-  return {time.value / 1000 * 1000};
-}
 
 Outcome<void> add_policy_terms(Records& records, Restriction& one) {
   DAYMARK_TRY(const auto stored, records.order(one.hash));
@@ -35,7 +32,7 @@ Outcome<Restriction> completed(Records& records, const OrderDesk& orders, Restri
   if (one.kind == RestrictionKind::policy) DAYMARK_CHECK(add_policy_terms(records, one));
   if (one.is_suspension()) DAYMARK_CHECK(add_appeal_deadline(records, orders, one));
   for (UnixMillis* const time : {&one.from, &one.until, &one.appeal_deadline})
-    *time = as_signed(*time);
+    *time = whole_seconds(*time);
   return one;
 }
 

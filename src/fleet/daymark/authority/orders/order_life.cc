@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/time.h"
 #include "daymark/order/kind.h"
 #include "daymark/tlog/policy.h"
@@ -23,11 +24,6 @@ UnixMillis end_of(const LifeFacts& facts) {
   for (const StoredAppeal& appeal : facts.appeals)
     end = std::min(end, appeal.logged_at + facts.charter->bounds.appeal);
   return end;
-}
-
-/// Signed formats store whole seconds.
-UnixMillis to_the_second(UnixMillis time) {
-  return {time.value / 1000 * 1000};
 }
 
 /// Lists the members of a policy that cosigned, each with its time.
@@ -108,7 +104,7 @@ std::size_t SuspensionEnds::earlier_count() const {
 std::vector<LifeEvent> life_of(const LifeFacts& facts) {
   std::vector<LifeEvent> out{{"drafted", facts.order->issued, {}},
                              {"signed", {}, facts.signers},
-                             {"submitted", to_the_second(facts.stored->submitted), {}}};
+                             {"submitted", whole_seconds(facts.stored->submitted), {}}};
   add_publication(facts, out);
   for (const StoredAppeal& appeal : facts.appeals) {
     insert_by_time({"appealed", appeal.logged_at,

@@ -29,11 +29,8 @@ bool is_plain_name(std::string_view text) {
 }
 
 void add_details(const ChipDetails& details, nlohmann::ordered_json& out) {
-  const auto or_null = [](const std::string& text) {
-    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
-  };
-  out["host"] = or_null(details.host);
-  out["name"] = or_null(details.name);
+  out["host"] = text_or_null(details.host);
+  out["name"] = text_or_null(details.name);
   out["suspension"] = nullptr;
   if (details.suspension) {
     // The model's times can have milliseconds, which clients refuse.
@@ -45,7 +42,7 @@ void add_details(const ChipDetails& details, nlohmann::ordered_json& out) {
   }
   if (!details.gate_openings.empty())
     out["gate_opening"] = printed_json(print_gate_openings(details.gate_openings));
-  out["denial"] = or_null(details.denial);
+  out["denial"] = text_or_null(details.denial);
   out["denial_terms"] = nullptr;
   if (const auto& terms = details.denial_terms) {
     out["denial_terms"] = {{"reason", terms->reason},

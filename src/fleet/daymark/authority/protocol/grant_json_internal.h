@@ -4,14 +4,12 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/authority/protocol/grants.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::authority {
 
 [[nodiscard]] inline nlohmann::ordered_json listed_grant(const Grant& grant) {
-  const auto text_or_null = [](std::string_view text) {
-    return text.empty() ? nlohmann::ordered_json() : nlohmann::ordered_json(text);
-  };
   return {{"id", grant.id()},
           {"role", name_of(grant.scope.role)},
           {"chip", text_or_null(grant.scope.chip_text())},

@@ -24,6 +24,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/folder_copy.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/staging_directory.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/order/appeal.h"
@@ -230,11 +231,6 @@ std::string RecordRecovery::find_proof_under_any_charter(LeafIndex index, const 
 
 namespace fs = std::filesystem;
 
-bool restore_path_exists(const std::string& path) {
-  std::error_code none;
-  return fs::exists(path, none);
-}
-
 /// The verifier key of the log in `directory`, among the logs of the charter.
 Outcome<std::string> log_vkey_of(const std::string& directory, const order::Charter& charter) {
   const std::string file = directory + "/log/head.signed";
@@ -258,8 +254,7 @@ Outcome<void> copy_records(const std::string& backup, const std::string& staging
     fs::permissions(staging + "/" + name, fs::perms::owner_all, failed);
   }
   for (const char* name : {"/authority.db", "/authority.db-wal", "/last-backup"}) {
-    if (restore_path_exists(backup + name) &&
-        !fs::copy_file(backup + name, staging + name, failed)) {
+    if (path_exists(backup + name) && !fs::copy_file(backup + name, staging + name, failed)) {
       return refuse(errc::file_not_written, staging + name, failed.message());
     }
   }
@@ -411,8 +406,8 @@ Outcome<std::string> put_in_place(const std::string& staging, const std::string&
   }
   std::string kept;
   std::error_code failed;
-  if (restore_path_exists(directory)) {
-    for (int number = 1; kept.empty() || restore_path_exists(kept); ++number)
+  if (path_exists(directory)) {
+    for (int number = 1; kept.empty() || path_exists(kept); ++number)
       kept = fmt::format("{}.replaced-{}", directory, number);
     fs::rename(directory, kept, failed);
     if (failed) return refuse(errc::file_not_written, kept, failed.message());
@@ -426,7 +421,7 @@ Outcome<std::string> put_in_place(const std::string& staging, const std::string&
 
 /// Locks the directory of a stopped authority, so that it cannot start meanwhile.
 Outcome<std::optional<tlog::FolderLock>> lock_if_used(const std::string& directory) {
-  if (!restore_path_exists(directory + "/batches/lock")) return std::nullopt;
+  if (!path_exists(directory + "/batches/lock")) return std::nullopt;
   Outcome<tlog::FolderLock> lock = tlog::FolderLock::take(directory + "/batches");
   if (!lock) return refuse(lock.error().error.code, directory, lock.error().detail);
   return *std::move(lock);
@@ -435,7 +430,7 @@ Outcome<std::optional<tlog::FolderLock>> lock_if_used(const std::string& directo
 }  // namespace
 
 Outcome<RestoreReport> restore_authority(const RestoreRequest& request, Clock& clock) {
-  if (!restore_path_exists(request.backup + "/authority.db")) {
+  if (!path_exists(request.backup + "/authority.db")) {
     return refuse(errc::file_not_opened, request.backup, "it is not a backup of an authority");
   }
   DAYMARK_CHECK(check_folder_usable(request.backup));
@@ -443,11 +438,10 @@ Outcome<RestoreReport> restore_authority(const RestoreRequest& request, Clock& c
   std::error_code none;
   const fs::path resolved = fs::weakly_canonical(fs::absolute(request.directory, none), none);
   const std::string directory = resolved.has_filename() ? resolved : resolved.parent_path();
-  const bool is_authoritys = restore_path_exists(directory + "/authority.db") ||
-                             restore_path_exists(directory + "/log/head.signed") ||
-                             restore_path_exists(directory + "/batches") ||
-                             restore_path_exists(directory + "/grants");
-  if (restore_path_exists(directory) && !is_authoritys && !fs::is_empty(directory, none)) {
+  const bool is_authoritys =
+      path_exists(directory + "/authority.db") || path_exists(directory + "/log/head.signed") ||
+      path_exists(directory + "/batches") || path_exists(directory + "/grants");
+  if (path_exists(directory) && !is_authoritys && !fs::is_empty(directory, none)) {
     return refuse(errc::file_exists, directory, "it is not an authority's directory");
   }
   DAYMARK_TRY(const auto lock, lock_if_used(directory));

@@ -28,10 +28,6 @@ std::string text_of_json(const OrderedJson& document) {
   return print_json(document);
 }
 
-OrderedJson time_or_null(UnixMillis time) {
-  return time.value == 0 ? OrderedJson(nullptr) : OrderedJson(to_rfc3339(time));
-}
-
 std::string page_text(const OrderedJson& items, const std::string& next) {
   return text_of_json(
       {{"items", items}, {"next", next.empty() ? OrderedJson() : OrderedJson(next)}});

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <sstream>
 
 #include <fcntl.h>
@@ -11,6 +10,7 @@
 
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/net/descriptor.h"
 #include "daymark/store/errors.h"
 
@@ -20,11 +20,6 @@ namespace {
 
 constexpr std::array<std::string_view, 4> residence_names{"vacant", "arriving", "home", "left"};
 constexpr std::size_t state_file_max = 8192;
-
-bool is_there(const std::string& path) {
-  std::error_code unknown;
-  return std::filesystem::exists(path, unknown);
-}
 
 }  // namespace
 
@@ -46,8 +41,8 @@ Outcome<void> check_usable(const StoreState& state, const std::string& name) {
 
 Outcome<StoreState> folder_state(const std::string& folder) {
   const std::string file = folder + "/move";
-  if (!is_there(file)) {
-    const bool used = is_there(folder + "/authority.db") || is_there(folder + "/log");
+  if (!path_exists(file)) {
+    const bool used = path_exists(folder + "/authority.db") || path_exists(folder + "/log");
     return StoreState{used ? Residence::home : Residence::vacant};
   }
   DAYMARK_TRY(const std::string text, read_text(file, state_file_max));

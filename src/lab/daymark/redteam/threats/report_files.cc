@@ -4,6 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 
 namespace daymark::threats {
 
@@ -20,8 +21,7 @@ Outcome<void> check_writable(const std::string& file) {
 }
 
 Outcome<std::string> markdown_page(const std::string& file, const std::string& tables) {
-  std::error_code failed;
-  if (!std::filesystem::exists(file, failed)) return tables;
+  if (!path_exists(file)) return tables;
   DAYMARK_TRY(const std::string page, read_text(file));
   const std::optional<std::string> out = replace_tables(page, tables);
   if (out) return *out;

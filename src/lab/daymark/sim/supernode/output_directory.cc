@@ -4,6 +4,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/sim/supernode/errors.h"
 #include "daymark/sim/supernode/page.h"
 #include "daymark/sim/supernode/proof.h"
@@ -41,9 +42,8 @@ Outcome<void> check_names(const std::string& directory) {
 
 /// Returns the outermost directory of the path that does not exist, or an empty path.
 fs::path first_missing(const fs::path& directory) {
-  std::error_code none;
   fs::path out;
-  for (fs::path at = directory; !at.empty() && !fs::exists(at, none); at = at.parent_path()) {
+  for (fs::path at = directory; !at.empty() && !path_exists(at); at = at.parent_path()) {
     out = at;
     if (!at.has_relative_path()) break;
   }

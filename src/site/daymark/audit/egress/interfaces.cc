@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 
 namespace daymark::egress {
@@ -62,9 +63,8 @@ void InterfaceCounters::read_devices(Counts& out) const {
     const auto counter = parse_counter(line);
     if (!counter || counter->first == "lo") continue;
     out.insert(*counter);
-    std::error_code none;
     const std::string device = root_ + "/sys/class/net/" + counter->first + "/device";
-    if (fs::exists(device, none)) physical.insert(*counter);
+    if (path_exists(device)) physical.insert(*counter);
   }
   if (!physical.empty()) out = std::move(physical);
 }

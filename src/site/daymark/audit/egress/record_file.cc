@@ -7,6 +7,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/egress/errors.h"
@@ -29,8 +30,7 @@ Outcome<SignedRecord> read_record_file(const std::string& path) {
 
 Outcome<Record> resume_record(const std::string& path, Record fresh, const crypto::PublicKey& key,
                               UnixMillis now) {
-  std::error_code ignored;
-  if (!std::filesystem::exists(path, ignored)) return fresh;
+  if (!path_exists(path)) return fresh;
   DAYMARK_TRY(SignedRecord saved, read_record_file(path));
   if (saved.key != key) return refuse(errc::egress_other_key, path);
   if (saved.record.group != fresh.group) return refuse(errc::egress_other_scope, path);
@@ -47,9 +47,8 @@ Outcome<std::string> record_directory(const std::string& path) {
 }
 
 Outcome<RecordKey> ensure_record_key(const std::string& directory, Random& random) {
-  std::error_code ignored;
   RecordKey out{directory + "/egress.key"};
-  out.is_new = !std::filesystem::exists(out.file, ignored);
+  out.is_new = !path_exists(out.file);
   if (out.is_new) {
     DAYMARK_CHECK(crypto::write_keys(crypto::generate_keys("egress", random), directory));
   }

@@ -19,16 +19,13 @@ namespace daymark::inspection {
 namespace phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
 #include "daymark/audit/inspection/phrases.def"
+#include "daymark/base/level_name.h"
 #undef DAYMARK_PHRASE
 }  // namespace phrase
 
 namespace {
 
 using Json = nlohmann::ordered_json;
-
-std::string name_of(Level level) {
-  return fmt::format("L{}", static_cast<unsigned>(level));
-}
 
 Errc explanation_of(Level level) {
   switch (level) {
@@ -93,7 +90,7 @@ std::vector<Group> grouped(const HostAnswer& answer, Language language) {
 }
 
 std::string text_of_group(const Group& group, Language language) {
-  std::string out = fmt::format("\n{}  {}\n", name_of(group.level),
+  std::string out = fmt::format("\n{}  {}\n", level_name(group.level),
                                 sentence(explanation_of(group.level), language));
   for (const Accelerator* const one : group.members) {
     const evidence::ReportedDevice& device = one->described;
@@ -135,7 +132,7 @@ Json json_of_accelerator(const HostAnswer& answer, const Accelerator& one, Langu
           {"serial", device.serial},
           {"uuid", device.uuid},
           {"pci", device.pci},
-          {"level", name_of(level)},
+          {"level", level_name(level)},
           {"reason", entry_of(explanation_of(level)).name},
           {"problem", one.report ? Json(nullptr) : json_of_failure(one.report.error(), language)},
           {"advice", advice_on(answer, one, language)}};

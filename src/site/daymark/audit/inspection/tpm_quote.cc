@@ -1,8 +1,7 @@
 #include "daymark/audit/inspection/tpm_quote.h"
 
-#include <filesystem>
-
 #include "daymark/audit/inspection/errors.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/tpm/port.h"
 
 namespace daymark::inspection {
@@ -10,8 +9,7 @@ namespace daymark::inspection {
 Outcome<tpm::Tpm> open_tpm(const std::string& tcti) {
   if (tcti == no_tpm) return refuse(errc::inspection_unasked, "");
   if (!tcti.empty()) return tpm::Tpm::open(tcti);
-  std::error_code none;
-  if (!std::filesystem::exists(tpm_device, none)) {
+  if (!path_exists(tpm_device)) {
     return refuse(errc::inspection_no_tpm, tpm_device);
   }
   return tpm::Tpm::open(std::string("device:") + tpm_device);

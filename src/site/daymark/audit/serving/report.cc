@@ -13,14 +13,10 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-Json text_or_nothing(const std::string& text) {
-  return text.empty() ? Json(nullptr) : Json(text);
-}
-
 Json finding_json(Errc what, const std::string& detail, Language language) {
   return {{"name", entry_of(what).name},
           {"text", sentence(what, language)},
-          {"detail", text_or_nothing(detail)}};
+          {"detail", text_or_null(detail)}};
 }
 
 Json known_json(const audit::VulnerabilityFinding& known) {
@@ -29,7 +25,7 @@ Json known_json(const audit::VulnerabilityFinding& known) {
     out.push_back({{"ids", one.ids},
                    {"before", one.before},
                    {"published", one.published},
-                   {"what", text_or_nothing(one.what)},
+                   {"what", text_or_null(one.what)},
                    {"source", one.source}});
   }
   return out;
@@ -39,9 +35,9 @@ Json models_json(const std::vector<ListedModel>& models) {
   Json out = Json::array();
   for (const ListedModel& one : models) {
     out.push_back({{"name", one.name},
-                   {"version", text_or_nothing(one.version)},
-                   {"state", text_or_nothing(one.state)},
-                   {"backend", text_or_nothing(one.backend)}});
+                   {"version", text_or_null(one.version)},
+                   {"state", text_or_null(one.state)},
+                   {"backend", text_or_null(one.backend)}});
   }
   return out;
 }
@@ -54,9 +50,9 @@ Json report_json(const ServerReport& report, Language language) {
     findings.push_back(std::move(finding));
   }
   Json out{{"server", name_of(report.kind)},
-           {"url", text_or_nothing(report.url)},
-           {"process", text_or_nothing(report.process)},
-           {"version", text_or_nothing(report.version)},
+           {"url", text_or_null(report.url)},
+           {"process", text_or_null(report.process)},
+           {"version", text_or_null(report.version)},
            {"version_compared", report.known.branch_listed},
            {"vulnerabilities", known_json(report.known)},
            {"models", models_json(report.models)},

@@ -6,6 +6,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/cbor/items.h"
 #include "daymark/cbor/layout.h"
 #include "daymark/cluster/errors.h"
@@ -179,9 +180,7 @@ Outcome<tlog::LogStore> open_pod_log(const std::string& directory, Random& rando
 }
 
 Outcome<Record> export_pods(const std::string& directory, bool names) {
-  std::error_code none;
-  if (!std::filesystem::exists(log_of(directory), none))
-    return refuse(errc::log_missing, directory);
+  if (!path_exists(log_of(directory))) return refuse(errc::log_missing, directory);
   DAYMARK_TRY(tlog::NoteSigner signer, read_signer(directory));
   std::string pattern = directory + "/copy-XXXXXX";
   if (::mkdtemp(pattern.data()) == nullptr) return refuse(errc::file_not_written, pattern);

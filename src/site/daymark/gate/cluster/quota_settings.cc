@@ -6,6 +6,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/cluster/errors.h"
 
 namespace daymark::cluster {
@@ -24,11 +25,6 @@ std::string outage_file(const std::string& home) {
 
 bool is_url(std::string_view address) {
   return address.starts_with("http://") || address.starts_with("https://");
-}
-
-bool path_exists(const std::string& path) {
-  std::error_code none;
-  return std::filesystem::exists(path, none);
 }
 
 void make_absolute(std::string& path) {

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <cstring>
-#include <filesystem>
 #include <optional>
 #include <sstream>
 
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/gate/kernel/gate_layout_internal.h"
@@ -17,8 +17,6 @@
 namespace daymark::kernel {
 
 namespace {
-
-namespace fs = std::filesystem;
 
 constexpr std::uint32_t guarded = 1;
 
@@ -86,8 +84,7 @@ Outcome<void> visit_groups(const std::vector<std::string>& directories, Visit vi
     const net::Descriptor group = open_directory(directory);
     if (!group.is_open()) continue;
     const Outcome<void> done = visit(directory, group.get());
-    std::error_code ignored;
-    if (!done && fs::exists(directory, ignored)) return done;
+    if (!done && path_exists(directory)) return done;
   }
   return {};
 }

@@ -2,7 +2,6 @@
 
 #include <atomic>
 #include <chrono>
-#include <filesystem>
 #include <memory>
 
 #include <fmt/format.h>
@@ -11,6 +10,7 @@
 #include "daymark/base/encode.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/gate/admission_errors.h"
 #include "daymark/gate/kubernetes/webhook.h"
 #include "daymark/net/certificates.h"
@@ -55,7 +55,7 @@ Outcome<WebhookCertificate> create_webhook_certificate(const std::string& direct
   WebhookCertificate out;
   out.files.certificate_file = directory + "/tls.crt";
   out.files.key_file = directory + "/tls.key";
-  if (std::error_code none; std::filesystem::exists(out.files.certificate_file, none)) {
+  if (path_exists(out.files.certificate_file)) {
     return refuse(errc::file_exists, out.files.certificate_file);
   }
   // The webhook may change neither its Secret nor the caBundle, so it could not renew this.

@@ -6,6 +6,7 @@
 #include <functional>
 #include <iterator>
 
+#include "daymark/base/path_exists.h"
 #include "daymark/gate/job_freezer.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/os/cgroup.h"
@@ -27,9 +28,8 @@ Outcome<void> do_to_all(const FoundJob& job,
                         const std::function<Outcome<void>(const std::string&)>& act) {
   Outcome<void> out;
   for (const std::string& group : work_groups(job)) {
-    std::error_code none;
     Outcome<void> done = act(group);
-    if (!done && out && fs::exists(group, none)) out = std::move(done);
+    if (!done && out && path_exists(group)) out = std::move(done);
   }
   return out;
 }

@@ -5,6 +5,7 @@
 #include <ranges>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/gate/permits/grpc_call.h"
 #include "daymark/node/pod_devices.h"
@@ -71,8 +72,7 @@ void Kubelet::refresh() {
 }
 
 std::optional<KubeletPod> Kubelet::pod(const std::string& uid) {
-  std::error_code none;
-  if (!fs::exists(socket_, none) && !fs::exists(checkpoint_file_, none)) return std::nullopt;
+  if (!path_exists(socket_) && !path_exists(checkpoint_file_)) return std::nullopt;
   notice(uid);
   KubeletPod out;
   if (const auto name = names_.find(uid); name != names_.end()) out.name = name->second;

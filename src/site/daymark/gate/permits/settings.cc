@@ -1,11 +1,11 @@
 #include "daymark/gate/permits/settings.h"
 
 #include <algorithm>
-#include <filesystem>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/gate/permits/errors.h"
 
 namespace daymark::permits {
@@ -104,8 +104,7 @@ Outcome<PermitSettings> parse_gate_settings(const std::string& text, const std::
 }
 
 Outcome<PermitSettings> read_gate_settings(const std::string& file) {
-  std::error_code none;
-  if (!std::filesystem::exists(file, none)) return PermitSettings{};
+  if (!path_exists(file)) return PermitSettings{};
   DAYMARK_TRY(const std::string text, read_text(file, settings_max));
   return parse_gate_settings(text, file);
 }

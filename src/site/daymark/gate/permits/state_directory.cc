@@ -14,6 +14,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/ports.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/node/job_names.h"
@@ -68,8 +69,7 @@ Result<JobRecord> job_of(const json& object) {
 }
 
 Outcome<ByteArray<32>> open_secret(const std::string& path, Random& random) {
-  std::error_code none;
-  if (!std::filesystem::exists(path, none)) {
+  if (!path_exists(path)) {
     DAYMARK_CHECK(write_new_file(path, random.draw<32>(), FileMode::secret));
   }
   DAYMARK_TRY(const std::vector<Byte> bytes, read_secret(path));
@@ -109,8 +109,7 @@ Result<GateState> parse_gate_state(const std::string& text) {
 
 Outcome<GateState> read_gate_state(const installation::Directory& folder) {
   const std::string path = folder.gate() + "/state.json";
-  std::error_code none;
-  if (!std::filesystem::exists(path, none)) return GateState{};
+  if (!path_exists(path)) return GateState{};
   DAYMARK_TRY(const std::string text, read_text(path, state_max));
   return about(parse_gate_state(text), path);
 }

@@ -13,6 +13,7 @@
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/evidence/tpm/tpm_binding.h"
 #include "daymark/net/descriptor.h"
@@ -42,8 +43,7 @@ Outcome<crypto::ExchangePublicKey> RequestKeys::create(Random& random) const {
 
 Outcome<crypto::ExchangeSecretKey> RequestKeys::read(const crypto::ExchangePublicKey& key) const {
   const std::string file = file_of(key);
-  std::error_code ignored;
-  if (!std::filesystem::exists(file, ignored)) return refuse(errc::grant_key, file);
+  if (!path_exists(file)) return refuse(errc::grant_key, file);
   return crypto::read_opening_key(file);
 }
 

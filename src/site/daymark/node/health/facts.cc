@@ -12,6 +12,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/net/errors.h"
@@ -206,11 +207,6 @@ std::vector<PeerFault> query_peers(const Facts& facts, const order::Charter* cha
 namespace fs = std::filesystem;
 namespace key = installation::key;
 
-bool is_file(const std::string& path) {
-  std::error_code none;
-  return fs::exists(path, none);
-}
-
 /// The secret files without which one of this machine's services can't start.
 std::vector<std::string> required_files(const installation::Directory& directory,
                                         const installation::Settings& settings,
@@ -238,7 +234,7 @@ void find_lost_party_keys(const installation::Directory& directory, const order:
   for (const std::string_view name : {key::owner, key::maker, key::regulator, key::authority}) {
     const std::string file = directory.secret_key(name);
     const auto keys = crypto::read_public_keys(directory.public_key(name));
-    if (is_file(file) || !keys || !charter.party_of(crypto::key_id(keys->sign))) continue;
+    if (path_exists(file) || !keys || !charter.party_of(crypto::key_id(keys->sign))) continue;
     const bool signs_licences = name == key::authority && installation::is_enforcing(directory);
     out.push_back(
         {file, signs_licences ? KeyFault::Kind::signer_missing : KeyFault::Kind::missing});
@@ -270,20 +266,20 @@ std::vector<KeyFault> inspect_keys(const Facts& facts, const order::Charter* cha
   std::ranges::sort(out, {}, &KeyFault::file);
   if (!facts.settings) {
     const auto party = installation::read_context(directory).value_or(std::nullopt);
-    if (party && party->key.starts_with('/') && !is_file(party->key))
+    if (party && party->key.starts_with('/') && !path_exists(party->key))
       out.push_back({party->key, KeyFault::Kind::missing});
     return out;
   }
   for (const std::string& file : required_files(directory, *facts.settings, charter))
-    if (!is_file(file)) out.push_back({file, KeyFault::Kind::missing});
+    if (!path_exists(file)) out.push_back({file, KeyFault::Kind::missing});
   if (facts.is_first_machine() && charter != nullptr)
     find_lost_party_keys(directory, *charter, out);
   for (const installation::GovernedChip& chip : facts.settings->chips) {
     const std::string folder = directory.chip(chip.name);
     inspect_files(folder, out);
     // A GPU that has never been started has no key yet.
-    const bool has_state = is_file(folder + "/chip.pub") || is_file(folder + "/counter");
-    if (has_state && !is_file(folder + "/chip.key"))
+    const bool has_state = path_exists(folder + "/chip.pub") || path_exists(folder + "/counter");
+    if (has_state && !path_exists(folder + "/chip.key"))
       out.push_back({folder + "/chip.key", KeyFault::Kind::missing});
   }
   return out;
@@ -475,8 +471,7 @@ Outcome<Facts> collect_facts(const Directory& directory, const Probes& probes, D
   out.directory = directory.root();
   out.host = installation::host_name();
   out.depth = depth;
-  std::error_code none;
-  if (std::filesystem::exists(directory.settings(), none)) {
+  if (path_exists(directory.settings())) {
     DAYMARK_TRY(out.settings, installation::read_settings(directory));
   }
   DAYMARK_TRY(const auto stored, installation::read_context(directory));

@@ -1,7 +1,6 @@
 #include "daymark/node/installation/address.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <limits>
 
 #include "daymark/authority/client/client.h"
@@ -9,6 +8,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/net/endpoint.h"
@@ -257,8 +257,7 @@ Outcome<void> check_same_fleet(const Directory& directory, const std::string& ur
 }
 
 Outcome<AddressChange> change_address(const Directory& directory, const AddressRequest& request) {
-  if (std::error_code none; !std::filesystem::exists(directory.settings(), none))
-    return move_party(directory, request);
+  if (!path_exists(directory.settings())) return move_party(directory, request);
   DAYMARK_TRY(Settings settings, read_settings(directory));
   if (!settings.joined) return move_authority(directory, settings, request);
   const Context present = connection_in(directory, settings);
@@ -274,13 +273,11 @@ Outcome<AddressChange> change_address(const Directory& directory, const AddressR
 Outcome<bool> apply_address(const Directory& directory, const std::function<void(Millis)>& sleep) {
   constexpr Millis pause{100};
   constexpr Millis timeout = minutes(1);
-  std::error_code none;
-  if (!std::filesystem::exists(directory.settings(), none)) return false;
+  if (!path_exists(directory.settings())) return false;
   DAYMARK_TRY(const Settings settings, read_settings(directory));
   const Context wanted = connection_in(directory, settings);
   if (const auto stopped = tlog::FolderLock::take(directory.root())) {
-    if (std::filesystem::exists(directory.context(), none))
-      DAYMARK_CHECK(write_connection(directory, wanted));
+    if (path_exists(directory.context())) DAYMARK_CHECK(write_connection(directory, wanted));
     return false;
   }
   for (Millis waited; waited < timeout; waited = waited + pause) {

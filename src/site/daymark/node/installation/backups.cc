@@ -5,6 +5,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/folder_copy.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/node/installation/setup.h"
 
@@ -44,8 +45,7 @@ std::vector<authority::LocalCosigner> local_cosigners(const Directory& keys,
 
 Outcome<void> add_party_keys(const Directory& directory, authority::EntryOpener& opener) {
   for (const char* const party : {key::owner, key::maker, key::regulator, key::authority}) {
-    std::error_code none;
-    if (!std::filesystem::exists(directory.secret_key(party), none)) continue;
+    if (!path_exists(directory.secret_key(party))) continue;
     DAYMARK_TRY(const crypto::KeyPair keys, crypto::read_key_pair(directory.secret_key(party)));
     opener.add_key(keys.open);
   }

@@ -7,6 +7,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/time.h"
 #include "daymark/net/certificates.h"
 #include "daymark/net/errors.h"
@@ -23,7 +24,7 @@ constexpr Millis own_certificate_lead = days(365);
 /// Returns nothing if the file does not exist.
 Outcome<std::optional<net::CertificateFacts>> present_certificate(const Directory& directory) {
   const std::string file = directory.certificate();
-  if (std::error_code none; !std::filesystem::exists(file, none)) return std::nullopt;
+  if (!path_exists(file)) return std::nullopt;
   DAYMARK_TRY(const std::string text, read_text(file, state_file_size_max));
   const Outcome<net::CertificateFacts> facts = net::inspect_certificate(text);
   if (!facts) return refuse(errc::net_tls_identity, file, "it contains no certificate in PEM");

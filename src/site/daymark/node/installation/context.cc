@@ -11,6 +11,7 @@
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/host_report.h"
 #include "daymark/node/installation/state_files.h"
 
@@ -76,7 +77,7 @@ Result<Context> parse_context(std::string_view json) {
 
 Outcome<std::optional<Context>> read_context(const Directory& directory) {
   const std::string file = directory.context();
-  if (std::error_code none; !std::filesystem::exists(file, none)) return std::nullopt;
+  if (!path_exists(file)) return std::nullopt;
   DAYMARK_TRY(const std::string text, read_text(file, state_file_size_max));
   DAYMARK_TRY(Context out, context_in(text, file));
   // A party's access directory has relative paths, so that it can be copied to another machine.

@@ -4,6 +4,7 @@
 
 #include "daymark/authority/access/grant_folder.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/setup.h"
 
 namespace daymark::installation {
@@ -13,7 +14,7 @@ Outcome<void> grant_once(const Directory& directory, authority::Role role, UnixM
   const std::string file = directory.credential(authority::name_of(role));
   const authority::GrantFolder granted(directory.part(key::authority));
   DAYMARK_TRY(const authority::Grants grants, granted.read());
-  if (std::error_code none; std::filesystem::exists(file, none)) {
+  if (path_exists(file)) {
     DAYMARK_TRY(const std::string credential, authority::read_credential(file));
     if (grants.of(credential)) return {};
   }

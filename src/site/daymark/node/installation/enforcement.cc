@@ -1,13 +1,13 @@
 #include "daymark/node/installation/enforcement.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <regex>
 
 #include <fmt/format.h>
 
 #include "daymark/agent/transport.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 
 namespace daymark::installation {
 
@@ -33,15 +33,13 @@ constexpr std::string_view rules_format = R"({{
 )";
 
 Outcome<void> write_once(const std::string& file, const std::string& text) {
-  std::error_code none;
-  return std::filesystem::exists(file, none) ? Outcome<void>{} : write_text(file, text);
+  return path_exists(file) ? Outcome<void>{} : write_text(file, text);
 }
 
 }  // namespace
 
 bool is_enforcing(const Directory& directory) {
-  std::error_code none;
-  return std::filesystem::exists(directory.terms(), none);
+  return path_exists(directory.terms());
 }
 
 Outcome<void> enforce(const Directory& directory, std::size_t chips) {

@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
-#include <filesystem>
 #include <sstream>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/geo/lat_lon.h"
 #include "daymark/node/installation/address.h"
@@ -110,11 +110,10 @@ Outcome<void> choose_first_gpus(const Directory& directory, const SetupOptions& 
 
 /// `text` is the token itself or, because tokens are long, a file that contains it.
 Outcome<JoinToken> load_join_token(const std::string& text) {
-  std::error_code none;
   // A mistyped file name is reported as such, but anything that may contain the secret is not
   // shown.
   const bool is_token = text.contains("daymark-join-") || text.size() > file_name_size_max;
-  if (is_token && !std::filesystem::exists(text, none)) return about(parse_token(text), "--join");
+  if (is_token && !path_exists(text)) return about(parse_token(text), "--join");
   DAYMARK_TRY(const std::string content, read_text(text, token_size_max));
   return about(parse_token(content), text);
 }
@@ -295,7 +294,7 @@ Outcome<FirstCharter> choose_first_charter(const SetupOptions& options) {
 /// The charter fixes the choices of the first start. --join may be repeated for the same fleet.
 Outcome<OpenedInstallation> reopen(const Directory& directory, const SetupOptions& options,
                                    UnixMillis now, Random& random) {
-  if (std::error_code none; !std::filesystem::exists(directory.settings(), none)) {
+  if (!path_exists(directory.settings())) {
     return refuse(errc::installation_other, directory.root(),
                   phrase::no_settings.format(options.language));
   }
@@ -318,9 +317,7 @@ Outcome<OpenedInstallation> open_or_create(const Directory& directory, const Set
     return refuse(errc::installation_other, directory.root(),
                   phrase::uninstall_unfinished.format(options.language));
   }
-  std::error_code none;
-  if (std::filesystem::exists(directory.law(), none))
-    return reopen(directory, options, now, random);
+  if (path_exists(directory.law())) return reopen(directory, options, now, random);
   OpenedInstallation out;
   out.is_new = true;
   DAYMARK_TRY(out.settings, make_settings(options));

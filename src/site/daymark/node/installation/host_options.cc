@@ -1,10 +1,10 @@
 #include "daymark/node/installation/host_options.h"
 
 #include <array>
-#include <filesystem>
 
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/state_files.h"
 
 namespace daymark::installation {
@@ -32,7 +32,7 @@ std::string host_options_file(const Directory& directory) {
 Outcome<HostOptions> read_host_options(const Directory& directory) {
   const std::string file = host_options_file(directory);
   HostOptions out;
-  if (std::error_code none; !std::filesystem::exists(file, none)) return out;
+  if (!path_exists(file)) return out;
   DAYMARK_TRY(const std::string text, read_text(file, state_file_size_max));
   DAYMARK_TRY(const JsonDocument document, JsonDocument::parse(text, {file}));
   for (const HostOption& option : host_option_table) {

@@ -1,12 +1,11 @@
 #include "daymark/node/installation/invitations.h"
 
-#include <filesystem>
-
 #include <fmt/format.h>
 
 #include "daymark/authority/access/grant_store.h"
 #include "daymark/authority/authority.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/credentials.h"
 #include "daymark/node/installation/setup.h"
@@ -40,8 +39,7 @@ Outcome<std::string> console_link(const Directory& directory, const Context& con
   const std::string url =
       settings && !settings->joined ? settings->public_url() : context.authority;
   std::string link = fmt::format("{}/#/fleet?trust={}", url, context.fingerprint);
-  std::error_code none;
-  if (!std::filesystem::exists(directory.part(key::authority), none)) return link;
+  if (!path_exists(directory.part(key::authority))) return link;
   DAYMARK_TRY(const std::string token,
               rotate_credential(directory, authority::Role::admin, now, random));
   link += "&token=" + token;

@@ -6,6 +6,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/errors.h"
@@ -24,7 +25,7 @@ std::string absolute_name(const std::string& file) {
 
 /// Returns the saved context with the values in the request applied to it.
 Outcome<Context> requested_context(const Directory& directory, const LoginRequest& request) {
-  if (std::error_code none; std::filesystem::exists(directory.settings(), none)) {
+  if (path_exists(directory.settings())) {
     return refuse(errc::installation_other, directory.root(),
                   "it contains an installation, which has its own login; set DAYMARK_HOME to "
                   "another directory");

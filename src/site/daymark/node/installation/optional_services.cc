@@ -1,11 +1,11 @@
 #include "daymark/node/installation/optional_services.h"
 
 #include <algorithm>
-#include <filesystem>
 #include <thread>
 
 #include "daymark/base/file.h"
 #include "daymark/base/log.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/time.h"
 #include "daymark/node/installation/production/local_roles.h"
 #include "daymark/node/installation/setup.h"
@@ -29,11 +29,9 @@ std::vector<supervisor::Part> servers_under(const Directory& directory, const Se
                                             const order::Charter& charter) {
   std::vector<supervisor::Part> out = fleet_parts(directory, settings, options);
   std::erase_if(out, [&](const supervisor::Part& part) {
-    std::error_code none;
     if (part.name == key::authority) return false;
-    return part.name == key::beacon
-               ? !std::filesystem::exists(directory.secret_key(key::beacon), none)
-               : !is_key_in_use(directory, part.name, charter);
+    return part.name == key::beacon ? !path_exists(directory.secret_key(key::beacon))
+                                    : !is_key_in_use(directory, part.name, charter);
   });
   std::vector<std::string>& arguments =
       std::ranges::find(out, key::authority, &supervisor::Part::name)->command.arguments;

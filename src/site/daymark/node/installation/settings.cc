@@ -2,12 +2,12 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
 #include "daymark/base/json.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/net/url.h"
 #include "daymark/node/installation/state_files.h"
 
@@ -215,9 +215,7 @@ Result<Settings> parse_settings(std::string_view json) {
 }
 
 Outcome<Settings> read_settings(const Directory& directory) {
-  std::error_code none;
-  if (!std::filesystem::exists(directory.settings(), none) &&
-      std::filesystem::exists(directory.context(), none)) {
+  if (!path_exists(directory.settings()) && path_exists(directory.context())) {
     return refuse(
         errc::file_not_opened, directory.settings(),
         "this directory has only a login; run the command on the machine where `daymark up` runs");

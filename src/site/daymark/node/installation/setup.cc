@@ -12,6 +12,7 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/node/installation/certificate.h"
@@ -81,8 +82,7 @@ class KeyMaker {
     out.key.name = name;
     DAYMARK_CHECK(write_text(directory_ + "/" + name + ".pub", crypto::print_public_keys(out.key)));
     const std::string spare = parties_ + "/" + name + "-spare.pub";
-    std::error_code none;
-    if (!fs::exists(spare, none)) return out;
+    if (!path_exists(spare)) return out;
     DAYMARK_TRY(out.spare, read_party_key(spare, name, all));
     return out;
   }
@@ -160,10 +160,8 @@ Outcome<crypto::PublicKeys> read_party_key(const std::string& file, const std::s
 
 bool holds_parties(const Directory& directory) {
   const std::array needed{key::owner, key::maker, key::authority};
-  return std::ranges::all_of(needed, [&](const char* party) {
-    std::error_code none;
-    return std::filesystem::exists(directory.secret_key(party), none);
-  });
+  return std::ranges::all_of(
+      needed, [&](const char* party) { return path_exists(directory.secret_key(party)); });
 }
 
 Outcome<void> commit_staged_setup(const Directory& directory, const Directory& staging) {

@@ -11,6 +11,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/gpus/gpu_list.h"
 #include "daymark/node/installation/phrases_internal.h"
@@ -92,11 +93,6 @@ Path removed_law(const Directory& directory) {
   return directory.part("law.uninstalling");
 }
 
-bool is_on_disk(const Path& path) {
-  std::error_code none;
-  return std::filesystem::exists(path, none);
-}
-
 std::vector<Path> matching_paths(const Path& pattern) {
   std::vector<Path> out;
   std::error_code error;
@@ -137,7 +133,7 @@ std::vector<Path> replaced_authorities(const Directory& directory) {
 }
 
 Outcome<Settings> settings_to_remove(const Directory& directory) {
-  if (!is_on_disk(directory.settings()) || !is_on_disk(directory.charter())) {
+  if (!path_exists(directory.settings()) || !path_exists(directory.charter())) {
     return refuse(errc::installation_none, directory.root());
   }
   return read_settings(directory);
@@ -158,7 +154,7 @@ void add_gpu_losses(const Directory& directory, const Settings& settings, std::v
   std::vector<std::string> metered;
   for (const GovernedChip& chip : chips_with_files(settings)) {
     const std::string state = read_saved_gpu(directory, chip.name).state;
-    if (is_on_disk(directory.chip(chip.name)) && state != "released" && state != "unprovisioned") {
+    if (path_exists(directory.chip(chip.name)) && state != "released" && state != "unprovisioned") {
       enrolled.push_back(chip.name);
     }
     std::error_code error;
@@ -184,10 +180,10 @@ void add_fleet_losses(const Directory& directory, std::vector<Loss>& out) {
     out.push_back(make_loss("keys", phrase::loss_keys.format_all(
                                         directory.keys(), fmt::to_string(fmt::join(keys, ", ")))));
   }
-  if (is_on_disk(directory.usage_key())) {
+  if (path_exists(directory.usage_key())) {
     out.push_back(make_loss("keys", phrase::loss_usage_key.format_all(directory.usage_key())));
   }
-  if (is_on_disk(directory.part(key::authority) + "/log")) {
+  if (path_exists(directory.part(key::authority) + "/log")) {
     out.push_back(make_loss("log", phrase::loss_log));
   }
   for (const Path& path : replaced_authorities(directory)) {
@@ -196,11 +192,11 @@ void add_fleet_losses(const Directory& directory, std::vector<Loss>& out) {
   if (!matching_paths(directory.part(key::mirror) + "/log-*").empty()) {
     out.push_back(make_loss("log", phrase::loss_mirror));
   }
-  if (is_on_disk(directory.gate() + "/state.json")) {
+  if (path_exists(directory.gate() + "/state.json")) {
     out.push_back(make_loss("gate", phrase::loss_gate));
   }
   for (const char* const name : {"pods/log", "fleet/censuses", "fleet/lists", "unsealing"}) {
-    if (is_on_disk(directory.part(name))) {
+    if (path_exists(directory.part(name))) {
       out.push_back(make_loss("records", phrase::loss_records.format_all(directory.part(name))));
     }
   }
@@ -245,7 +241,7 @@ Outcome<void> remove_own_files(const Directory& directory) {
 }  // namespace
 
 bool is_being_uninstalled(const Directory& directory) {
-  return is_on_disk(removed_law(directory)) && !is_on_disk(directory.law());
+  return path_exists(removed_law(directory)) && !path_exists(directory.law());
 }
 
 Outcome<std::vector<Loss>> find_losses(const Directory& directory) {
@@ -262,7 +258,7 @@ Outcome<std::vector<std::string>> remove_installation(const Directory& directory
   const bool resumes = is_being_uninstalled(directory);
   if (!resumes) DAYMARK_CHECK(settings_to_remove(directory));
   DAYMARK_TRY(const tlog::FolderLock lock, tlog::FolderLock::take(directory.root()));
-  if (is_on_disk(directory.gate() + "/lock")) {
+  if (path_exists(directory.gate() + "/lock")) {
     DAYMARK_CHECK(tlog::FolderLock::take(directory.gate()));
   }
   std::error_code error;

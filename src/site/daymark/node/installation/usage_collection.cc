@@ -1,9 +1,8 @@
 #include "daymark/node/installation/usage_collection.h"
 
-#include <filesystem>
-
 #include "daymark/authority/client/client.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/cbor/encode.h"
 #include "daymark/node/installation/trust.h"
 #include "daymark/usage/billing/collection.h"
@@ -12,7 +11,7 @@ namespace daymark::installation {
 
 Outcome<crypto::ExchangePublicKey> find_or_make_usage_key(const Directory& directory,
                                                           Random& random) {
-  if (std::error_code none; !std::filesystem::exists(directory.usage_key(), none)) {
+  if (!path_exists(directory.usage_key())) {
     DAYMARK_CHECK(make_folder(directory.client()));
     DAYMARK_CHECK(crypto::write_keys(crypto::generate_keys("usage", random), directory.client()));
   }

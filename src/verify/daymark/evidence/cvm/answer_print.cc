@@ -51,14 +51,6 @@ ordered_json items_json(std::span<const EvidenceVerdict> items) {
   return printed_json(evidence::to_json(items));
 }
 
-ordered_json or_null(std::string_view text) {
-  return text.empty() ? ordered_json() : ordered_json(text);
-}
-
-ordered_json or_null(std::optional<unsigned> number) {
-  return number ? ordered_json(*number) : ordered_json();
-}
-
 ordered_json facts_json(std::span<const Fact> facts) {
   ordered_json out = ordered_json::object();
   for (const Fact& fact : facts)
@@ -73,21 +65,21 @@ ordered_json vm_json(const VmVerdict& vm) {
                          [](const Digest& id) { return to_hex(id); });
   return {{"verdict", name_of(vm.verdict)},
           {"reason", entry_of(vm.reason.code).name},
-          {"processor", or_null(claims.processor)},
-          {"hardware_id", or_null(claims.hardware_id)},
-          {"fmspc", or_null(claims.fmspc)},
-          {"vmpl", or_null(claims.vmpl)},
+          {"processor", text_or_null(claims.processor)},
+          {"hardware_id", text_or_null(claims.hardware_id)},
+          {"fmspc", text_or_null(claims.fmspc)},
+          {"vmpl", value_or_null(claims.vmpl)},
           {"measurements", facts_json(claims.measurements)},
-          {"image", or_null(claims.image)},
+          {"image", text_or_null(claims.image)},
           {"tcb",
-           {{"status", or_null(claims.tcb_status)},
+           {{"status", text_or_null(claims.tcb_status)},
             {"parts", claims.tcb_parts},
             {"advisories", claims.advisories},
-            {"evaluation_number", or_null(claims.evaluation_number)},
+            {"evaluation_number", value_or_null(claims.evaluation_number)},
             {"versions", claims.tcb_versions}}},
-          {"report_data", or_null(to_hex(claims.report_data))},
-          {"layout", or_null(vm.layout)},
-          {"nonce", or_null(to_hex(vm.nonce))},
+          {"report_data", text_or_null(to_hex(claims.report_data))},
+          {"layout", text_or_null(vm.layout)},
+          {"nonce", text_or_null(to_hex(vm.nonce))},
           {"keys", facts_json(vm.keys)},
           {"gpus", gpus},
           {"gpu_link", link_name(vm.link)},

@@ -4,6 +4,7 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 #include "daymark/cbor/cose.h"
 #include "daymark/evidence/evidence_file.h"
@@ -62,7 +63,7 @@ void explain_present(const governor::Attestation& claims, GovernorWords& out) {
   out.add("counter", fmt::format("{}", claims.counter));
   out.add("refusals", fmt::format("{}", claims.refusals));
   out.add("fence", fmt::format("{}", static_cast<unsigned>(claims.fence)));
-  out.add("level", fmt::format("L{}", static_cast<unsigned>(claims.level)));
+  out.add("level", level_name(claims.level));
   out.add("boot", to_hex(claims.boot.bytes));
   for (std::size_t i = 0; i < claims.time_count; ++i) {
     out.add(fmt::format("time of beacon {}", claims.times.at(i).beacon),

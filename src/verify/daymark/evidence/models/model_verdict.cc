@@ -24,10 +24,6 @@ namespace {
 
 using nlohmann::ordered_json;
 
-ordered_json text_or_nothing(std::string_view text) {
-  return text.empty() ? ordered_json(nullptr) : ordered_json(text);
-}
-
 ordered_json proof_json(const ModelProof& proof) {
   ordered_json out = ordered_json::array();
   for (const ProofGround& one : proof.grounds) {
@@ -35,7 +31,7 @@ ordered_json proof_json(const ModelProof& proof) {
     out.push_back(
         {{"question", one.question},
          {"finding", name_of(one.finding)},
-         {"reason", text_or_nothing(silent ? std::string_view() : entry_of(one.reason.code).name)},
+         {"reason", text_or_null(silent ? std::string_view() : entry_of(one.reason.code).name)},
          {"words", one.words}});
   }
   return out;
@@ -303,17 +299,17 @@ ModelVerdict verify_hashed_model(std::string_view bundle, const ModelTrust& trus
 std::string to_json(const ModelVerdict& verdict) {
   const ordered_json out{{"verdict", name_of(verdict.verdict)},
                          {"reason", entry_of(verdict.reason.code).name},
-                         {"file", text_or_nothing(verdict.file)},
-                         {"detail", text_or_nothing(verdict.detail)},
-                         {"model", text_or_nothing(verdict.name)},
-                         {"digest", text_or_nothing(verdict.digest)},
-                         {"statement", text_or_nothing(verdict.statement)},
+                         {"file", text_or_null(verdict.file)},
+                         {"detail", text_or_null(verdict.detail)},
+                         {"model", text_or_null(verdict.name)},
+                         {"digest", text_or_null(verdict.digest)},
+                         {"statement", text_or_null(verdict.statement)},
                          {"files", verdict.files},
                          {"bytes", verdict.bytes},
-                         {"signer", text_or_nothing(verdict.signer)},
-                         {"certificate", text_or_nothing(verdict.certificate)},
-                         {"identity", text_or_nothing(verdict.identity)},
-                         {"issuer", text_or_nothing(verdict.issuer)},
+                         {"signer", text_or_null(verdict.signer)},
+                         {"certificate", text_or_null(verdict.certificate)},
+                         {"identity", text_or_null(verdict.identity)},
+                         {"issuer", text_or_null(verdict.issuer)},
                          {"ignore_paths", verdict.ignored},
                          {"left_out", verdict.left_out},
                          {"proof", proof_json(verdict.proof)}};

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/governor/errors.h"
@@ -135,7 +136,7 @@ std::string to_json(const TpmVerdict& verdict) {
   const Json out{{"kind", "tpm"},
                  {"verdict", name_of(verdict.verdict)},
                  {"reason", std::string(entry_of(verdict.reason.code).name)},
-                 {"level", fmt::format("L{}", static_cast<unsigned>(verdict.level))},
+                 {"level", level_name(verdict.level)},
                  {"as_of", to_rfc3339(verdict.as_of)},
                  {"tpm", tpm_json(verdict)},
                  {"grounds", std::move(grounds)}};

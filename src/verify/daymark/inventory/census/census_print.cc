@@ -147,10 +147,6 @@ std::string_view word_of(Fence fence) {
   return fence_words.at(static_cast<std::size_t>(fence));
 }
 
-ordered_json time_json(const std::optional<UnixMillis>& time) {
-  return time ? ordered_json(to_rfc3339(*time)) : ordered_json();
-}
-
 ordered_json count_json(const CensusCount& figure) {
   ordered_json out{{"count", figure.count}, {"of", figure.of}, {"normal", figure.is_normal}};
   if (figure.honest) {
@@ -166,7 +162,7 @@ ordered_json chip_json(const CountedChip& chip) {
   for (std::size_t i = 0; i < fact_count; ++i)
     out[std::string(name_of(static_cast<Fact>(i)))] = chip.facts.texts.at(i);
   out["fence"] = word_of(chip.fence);
-  out["heard"] = time_json(chip.heard);
+  out["heard"] = time_or_null(chip.heard);
   out["listed"] = chip.is_listed;
   out["two_places"] = chip.is_twice;
   out["cause"] = chip.cause;
@@ -244,7 +240,7 @@ std::string to_text(const Census& census, std::size_t rows_most) {
 
 std::string to_json(const Census& census) {
   ordered_json out{{"at", to_rfc3339(census.at)},
-                   {"since", time_json(census.since)},
+                   {"since", time_or_null(census.since)},
                    {"within_s", census.within.value / 1000},
                    {"normal", census.is_normal()},
                    {"yearly_failures", census.rate.yearly()},

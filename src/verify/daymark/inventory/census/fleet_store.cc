@@ -3,6 +3,7 @@
 #include <filesystem>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/census/packed_inventory.h"
 
@@ -20,8 +21,7 @@ std::string baseline_name(UnixMillis at) {
 }  // namespace
 
 Outcome<std::vector<PackedList>> FleetStore::read_lists() const {
-  std::error_code ignored;
-  if (!std::filesystem::exists(lists_path(), ignored)) return std::vector<PackedList>{};
+  if (!path_exists(lists_path())) return std::vector<PackedList>{};
   DAYMARK_TRY(const std::vector<Byte> file, read_file(lists_path(), stored_file_max));
   return about(parse_packed_lists(file), lists_path());
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/evidence/evidence_file.h"
 #include "daymark/evidence/pki/pem.h"
 #include "daymark/inventory/firmware/comparison.h"
@@ -54,9 +55,8 @@ Result<Report> verified_report(const evidence::EvidenceItem& item,
 }
 
 Outcome<std::string> read_chain_beside(std::filesystem::path path) {
-  std::error_code ignored;
-  const bool is_found = std::filesystem::exists(path.replace_extension(".pem"), ignored) ||
-                        std::filesystem::exists(path.replace_filename("chain.pem"), ignored);
+  const bool is_found = path_exists(path.replace_extension(".pem")) ||
+                        path_exists(path.replace_filename("chain.pem"));
   return is_found ? read_text(path.string(), evidence::evidence_file_max) : std::string();
 }
 

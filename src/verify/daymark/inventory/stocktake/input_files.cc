@@ -6,6 +6,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/inventory/stocktake/answer.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_input.h"
@@ -134,8 +135,7 @@ Outcome<std::vector<std::string>> lists_for(const std::string& challenge,
                                             const std::vector<std::string>& named) {
   if (!named.empty()) return named;
   std::string beside = list_path_for(challenge);
-  std::error_code ignored;
-  if (fs::exists(beside, ignored)) return std::vector{std::move(beside)};
+  if (path_exists(beside)) return std::vector{std::move(beside)};
   return refuse(errc::file_not_opened, beside,
                 "use --list to give the list that was written with the challenge");
 }

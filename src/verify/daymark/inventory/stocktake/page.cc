@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/errors.h"
@@ -121,10 +122,6 @@ std::string signatures_html(const WorkingPaper& paper, Language language) {
 /// What each evidence level depends on, from L0 to L3. A stocktake never reaches L4.
 constexpr std::array level_words{phrase::l0_reported_without_proof, phrase::l1_signed_by_key,
                                  phrase::l2_signed_by_tpm, phrase::l3_signed_by_gpu};
-
-std::string level_name(Level level) {
-  return fmt::format("L{}", static_cast<unsigned>(level));
-}
 
 /// The listed model is hidden if one name contains the other, as with "H20" and "NVIDIA H20",
 /// unless the result reports a model mismatch.

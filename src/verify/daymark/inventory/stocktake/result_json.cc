@@ -6,6 +6,7 @@
 #include "daymark/base/error_table.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/time.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compute_result.h"
@@ -24,10 +25,6 @@ nlohmann::ordered_json reason_json(const Error& reason, Language language) {
   return {{"code", static_cast<unsigned>(reason.code)},
           {"name", entry_of(reason.code).name},
           {"text", sentence(reason.code, language)}};
-}
-
-std::string level_text(Level level) {
-  return fmt::format("L{}", static_cast<unsigned>(level));
 }
 
 using nlohmann::json;
@@ -49,7 +46,7 @@ ordered_json machine_json(const MachineResult& one, Language language) {
           {"status", status_names.at(static_cast<std::size_t>(one.status))},
           {"reason", reason_json({one.reason, no_field, 0}, language)},
           {"file", one.host.file},
-          {"level", level_text(one.host.level)},
+          {"level", level_name(one.host.level)},
           {"km_most", one.host.km_most ? ordered_json(*one.host.km_most) : ordered_json()},
           {"gpus", one.gpus.size()},
           {"image_pcrs", one.boot ? pcrs_json(one.boot->image()) : ordered_json()},
@@ -113,7 +110,7 @@ ordered_json digest_json(const Digest& digest) {
 
 ordered_json accelerator_json(const GpuResult& one, Language language) {
   return {{"standing", name_of(one.standing)},
-          {"level", level_text(one.level)},
+          {"level", level_name(one.level)},
           {"serial", one.serial},
           {"model", one.model},
           {"hall", one.hall},
@@ -148,7 +145,7 @@ ordered_json host_json(const HostResult& one, Language language) {
           {"host", one.host},
           {"hall", one.hall},
           {"refused", one.refused},
-          {"level", level_text(one.level)},
+          {"level", level_name(one.level)},
           {"km_most", one.km_most ? ordered_json(*one.km_most) : ordered_json(nullptr)},
           {"time", one.time ? ordered_json(to_rfc3339(*one.time)) : ordered_json(nullptr)},
           {"tpm", digest_json(one.tpm)},

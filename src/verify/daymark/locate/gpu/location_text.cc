@@ -7,6 +7,8 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/basis.h"
@@ -36,14 +38,6 @@ std::vector<Phrase> limits_of(const Observation& observation) {
   return {phrase::limit_host};
 }
 
-std::string level_of(const Location& location) {
-  return fmt::format("L{}", static_cast<unsigned>(location.verdict.level));
-}
-
-UnixMillis whole_seconds(UnixMillis time) {
-  return {time.value / 1000 * 1000};
-}
-
 bool is_ahead(UnixMillis time, UnixMillis now) {
   return time > now + minutes(1);
 }
@@ -57,8 +51,9 @@ std::string level_line(const Location& location, const LocationPrinter& printer)
   const UnixMillis as_of = location.observation.as_of;
   const std::string time = to_rfc3339(whole_seconds(as_of));
   if (is_ahead(as_of, printer.now))
-    return phrase::level_line_ahead.format(printer.language, level_of(location), time);
-  return phrase::level_line.format(printer.language, level_of(location),
+    return phrase::level_line_ahead.format(printer.language, level_name(location.verdict.level),
+                                           time);
+  return phrase::level_line.format(printer.language, level_name(location.verdict.level),
                                    age_of(as_of, printer.now, printer.language), time);
 }
 

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/text.h"
 #include "daymark/base/text_table.h"
 #include "daymark/usage/account/account.h"
@@ -38,7 +39,7 @@ std::string remark_on_gaps(const ChipAccount& chip, const AccountOptions&) {
   return fmt::format(
       "there is no usable data for {:.1f} s, because samples are missing or sensors contradict "
       "each other. The GPU may have run at peak performance in that time.",
-      seconds_of(chip.unknown));
+      seconds_in(chip.unknown));
 }
 
 std::string remark_on_slow_samples(const ChipAccount& chip, const AccountOptions& options) {
@@ -46,14 +47,14 @@ std::string remark_on_slow_samples(const ChipAccount& chip, const AccountOptions
   return fmt::format(
       "most of its samples are {:g} s apart, and any interval over {:.0f} s counts as a gap. Use "
       "--gap-seconds to change this limit.",
-      seconds_of(chip.usual_step), seconds_of(options.gap));
+      seconds_in(chip.usual_step), seconds_in(options.gap));
 }
 
 std::string remark_on_missing_power(const ChipAccount& chip, const AccountOptions&) {
   if (chip.energy_unknown == Millis{}) return {};
   return fmt::format(
       "neither power nor energy was recorded for {:.1f} s, so no energy is counted for that time.",
-      seconds_of(chip.energy_unknown));
+      seconds_in(chip.energy_unknown));
 }
 
 std::string remark_on_counter(const ChipAccount& chip, const AccountOptions&) {
@@ -137,7 +138,7 @@ std::optional<InputNote> note_on_gaps(const Account& account) {
   const Phrase& phrase = is_warning ? recording_phrase::long_gaps : recording_phrase::gaps;
   return InputNote{
       "gaps",
-      phrase.format_all(fmt::format("{:.1f}", seconds_of(all.time)),
+      phrase.format_all(fmt::format("{:.1f}", seconds_in(all.time)),
                         fmt::format("{:.1f}", of_time(all)), fmt::format("{:.0f}", all.joules),
                         fmt::format("{:.1f}", of_energy(all))),
       is_warning};
@@ -227,7 +228,7 @@ void add_operations(const ledger::Sums& use, ordered_json& out) {
 }
 
 void add_gap_estimate(const GapEstimate& estimate, ordered_json& out) {
-  out["seconds_in_gaps"] = seconds_of(estimate.time);
+  out["seconds_in_gaps"] = seconds_in(estimate.time);
   out["joules_in_gaps"] = estimate.joules;
 }
 
@@ -235,7 +236,7 @@ ordered_json gaps_of(const ChipAccount& chip) {
   ordered_json out = ordered_json::array();
   for (const UnknownSpan& span : chip.unknown_spans) {
     out.push_back(
-        {{"gpu", chip.gpu}, {"start_s", seconds_of(span.start)}, {"end_s", seconds_of(span.end)}});
+        {{"gpu", chip.gpu}, {"start_s", seconds_in(span.start)}, {"end_s", seconds_in(span.end)}});
   }
   return out;
 }
@@ -247,7 +248,7 @@ ordered_json total_of(const Account& account) {
   GapEstimate in_gaps;
   ordered_json gaps = ordered_json::array();
   for (const ChipAccount& chip : account.chips) {
-    seconds += seconds_of(chip.span);
+    seconds += seconds_in(chip.span);
     integrated += chip.integrated_joules;
     in_gaps.add(chip.in_gaps);
     for (ordered_json& gap : gaps_of(chip))
@@ -281,10 +282,10 @@ std::vector<std::string> remarks_with_input(const Account& account) {
 ordered_json json_of(const ChipAccount& chip) {
   ordered_json out{{"gpu", chip.gpu},
                    {"samples", chip.samples},
-                   {"chip_seconds", seconds_of(chip.span)},
-                   {"busy_seconds", seconds_of(chip.busy)},
-                   {"unknown_seconds", seconds_of(chip.unknown)},
-                   {"energy_unknown_seconds", seconds_of(chip.energy_unknown)},
+                   {"chip_seconds", seconds_in(chip.span)},
+                   {"busy_seconds", seconds_in(chip.busy)},
+                   {"unknown_seconds", seconds_in(chip.unknown)},
+                   {"energy_unknown_seconds", seconds_in(chip.energy_unknown)},
                    {"use", json_of(chip.use)},
                    {"basis", name_of(chip.basis)},
                    {"joules_from_power", chip.integrated_joules}};
@@ -307,8 +308,8 @@ ordered_json json_of(const ChipAccount& chip) {
 
 ordered_json json_of(const UsageInterval& interval) {
   return {{"gpu", interval.gpu},
-          {"start_s", seconds_of(interval.start)},
-          {"end_s", seconds_of(interval.end)},
+          {"start_s", seconds_in(interval.start)},
+          {"end_s", seconds_in(interval.end)},
           {"use", json_of(interval.use)},
           {"basis", name_of(interval.basis)}};
 }
@@ -343,8 +344,8 @@ std::string gpu_table_of(const Account& account) {
   table.add_row(
       {"gpu", "seconds", "busy s", "joules", "tera-ops low", "high", has_names ? "name" : ""});
   for (const ChipAccount& chip : account.chips) {
-    table.add_row({std::to_string(chip.gpu), fmt::format("{:.1f}", seconds_of(chip.span)),
-                   fmt::format("{:.1f}", seconds_of(chip.busy)),
+    table.add_row({std::to_string(chip.gpu), fmt::format("{:.1f}", seconds_in(chip.span)),
+                   fmt::format("{:.1f}", seconds_in(chip.busy)),
                    std::to_string(chip.use.joules.value), std::to_string(chip.use.ops_low.value),
                    std::to_string(chip.use.ops_high.value), has_names ? chip.name : ""});
   }
@@ -355,8 +356,8 @@ ordered_json json_of(const AccountOptions& options) {
   return {{"peak_tera_ops", options.peak_tera_ops},
           {"clock_lowest", options.clock.lowest},
           {"clock_highest", options.clock.highest},
-          {"interval_s", seconds_of(options.interval)},
-          {"gap_s", seconds_of(options.gap)}};
+          {"interval_s", seconds_in(options.interval)},
+          {"gap_s", seconds_in(options.gap)}};
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 #include <bit>
 #include <cmath>
 
+#include "daymark/base/seconds.h"
 #include "daymark/usage/account/chip_meter_internal.h"
 #include "daymark/usage/errors.h"
 
@@ -69,7 +70,7 @@ double EnergyMeter::stand_in(Millis now, double by_power) {
 }
 
 double EnergyMeter::measure(const Sample& from, const Sample& to) {
-  const double by_power = mean_watts(from, to) * seconds_of(to.at - from.at);
+  const double by_power = mean_watts(from, to) * seconds_in(to.at - from.at);
   integrated_ += by_power;
   if (counter_ && to.energy_joules == counter_) return stand_in(to.at, by_power);
   if (!to.energy_joules || !counter_) {
@@ -242,13 +243,13 @@ void ChipMeter::add_unknown(const UnknownSpan& span) {
 
 void ChipMeter::spread(const Step& step, std::vector<UsageInterval>& out) {
   const auto length = options_.interval.value;
-  const double whole = seconds_of(step.until - at_);
+  const double whole = seconds_in(step.until - at_);
   // Between two samples of one time the counter may still have moved.
   if (whole <= 0) open_.joules += step.joules;
   while (at_ < step.until) {
     const Millis boundary{(at_.value / length + 1) * length};
     const Millis end = std::min(boundary, step.until);
-    const double span = seconds_of(end - at_);
+    const double span = seconds_in(end - at_);
     open_.low += step.rates.low * span;
     open_.high += step.rates.high * span;
     open_.joules += step.joules * span / whole;

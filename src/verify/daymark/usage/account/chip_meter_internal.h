@@ -8,10 +8,6 @@
 
 namespace daymark::usage {
 
-[[nodiscard]] inline double seconds_of(Millis span) {
-  return static_cast<double>(span.value) / 1000;
-}
-
 /// Measures one chip's energy with its counter. While the counter is missing or stands still, power
 /// over time takes its place, and that energy is deducted if the counter catches up.
 class EnergyMeter {

@@ -7,6 +7,7 @@
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/time.h"
 #include "daymark/usage/billing/statement.h"
 
@@ -144,19 +145,15 @@ namespace {
 
 using StatementJson = nlohmann::ordered_json;
 
-double json_seconds(Millis span) {
-  return static_cast<double>(span.value) / 1000;
-}
-
 template <class Value>
 StatementJson or_null(bool is_known, const Value& value) {
   return is_known ? StatementJson(value) : StatementJson();
 }
 
 StatementJson gpu_time_json(const GpuTime& time) {
-  return {{"allocated_seconds", json_seconds(time.allocated)},
-          {"free_seconds", json_seconds(time.free)},
-          {"unmetered_seconds", json_seconds(time.unmetered)}};
+  return {{"allocated_seconds", seconds_in(time.allocated)},
+          {"free_seconds", seconds_in(time.free)},
+          {"unmetered_seconds", seconds_in(time.unmetered)}};
 }
 
 StatementJson line_json(const Line& line, const Table& table, bool has_prices) {
@@ -166,10 +163,10 @@ StatementJson line_json(const Line& line, const Table& table, bool has_prices) {
     out[std::string(name_of(table.columns[i]))] = line.names[i];
   const Use& use = line.use;
   const bool is_known = use.activity.known != Millis{};
-  out.update({{"gpu_seconds", json_seconds(use.held)},
-              {"idle_seconds", or_null(is_known, json_seconds(use.activity.idle))},
+  out.update({{"gpu_seconds", seconds_in(use.held)},
+              {"idle_seconds", or_null(is_known, seconds_in(use.activity.idle))},
               {"utilisation", or_null(is_known, use.activity.mean())},
-              {"utilisation_known_seconds", json_seconds(use.activity.known)},
+              {"utilisation_known_seconds", seconds_in(use.activity.known)},
               {"joules", use.joules},
               {"flop_low", static_cast<double>(use.ops_low) * operations_counted},
               {"flop_high", static_cast<double>(use.ops_high) * operations_counted},
@@ -185,9 +182,9 @@ StatementJson fleet_json(const Statement& statement) {
           {"metering_only", statement.is_metering_only},
           {"gpus", fleet.gpus},
           {"unfinished_gpus", fleet.unfinished},
-          {"in_fleet_seconds", json_seconds(fleet.in_fleet)},
-          {"unmetered_seconds", json_seconds(fleet.unmetered)},
-          {"outside_seconds", json_seconds(fleet.outside)}};
+          {"in_fleet_seconds", seconds_in(fleet.in_fleet)},
+          {"unmetered_seconds", seconds_in(fleet.unmetered)},
+          {"outside_seconds", seconds_in(fleet.outside)}};
 }
 
 StatementJson scope_json(const Scope& scope) {
@@ -209,7 +206,7 @@ StatementJson commitment_json(const Statement& statement) {
 StatementJson gap_json(const GpuGap& gap) {
   const std::string until = to_rfc3339(gap.reported_until.value_or(UnixMillis{}));
   return {{"gpu", gap.gpu},
-          {"unmetered_seconds", json_seconds(gap.unmetered)},
+          {"unmetered_seconds", seconds_in(gap.unmetered)},
           {"unfinished", gap.is_unfinished},
           {"reported_until", or_null(gap.reported_until.has_value(), until)}};
 }

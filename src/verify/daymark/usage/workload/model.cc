@@ -92,18 +92,14 @@ Result<Model> model_of(const json& model) {
   return out;
 }
 
-ordered_json figure_or_null(const std::optional<double>& figure) {
-  return figure ? ordered_json(*figure) : ordered_json(nullptr);
-}
-
 ordered_json row_of(const KnownRun& run) {
   return {{"run", run.name},
           {"class", name_of(run.workload)},
           {"workload", run.what},
           {"chip", run.chip},
           {"source", run.source},
-          {memory_name, figure_or_null(run.figures.memory)},
-          {tensor_name, figure_or_null(run.figures.tensor)}};
+          {memory_name, value_or_null(run.figures.memory)},
+          {tensor_name, value_or_null(run.figures.tensor)}};
 }
 
 ordered_json row_of(const UnseenRun& run) {

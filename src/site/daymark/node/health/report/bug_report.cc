@@ -114,11 +114,6 @@ using ReportJson = nlohmann::ordered_json;
 
 constexpr std::string_view bug_report_format = "daymark-doctor-report-1";
 
-template <class Value>
-ReportJson value_or_null(const std::optional<Value>& value) {
-  return value ? ReportJson(*value) : ReportJson();
-}
-
 /// Small values keep more decimals, so that an error in a unit remains visible.
 ReportJson rounded_reading(std::optional<double> value) {
   if (!value) return {};

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <array>
 #include <cstdlib>
-#include <filesystem>
 
 #include <fmt/format.h>
 
+#include "daymark/base/path_exists.h"
 #include "daymark/device/errors.h"
 #include "daymark/node/installation/phrases_internal.h"
 
@@ -111,12 +111,10 @@ std::string sysfs_root() {
 }
 
 bool runs_confined() {
-  std::error_code missing;
   return std::ranges::any_of(std::array{"container", "KUBERNETES_SERVICE_HOST",
                                         "APPTAINER_CONTAINER", "SLURM_JOB_ID"},
                              is_set) ||
-         std::filesystem::exists("/.dockerenv", missing) ||
-         std::filesystem::exists("/run/.containerenv", missing);
+         path_exists("/.dockerenv") || path_exists("/run/.containerenv");
 }
 
 GpuSurvey survey_gpus(const GpuSources& sources) {

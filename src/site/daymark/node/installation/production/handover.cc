@@ -10,6 +10,7 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/base/log.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/production/secret_keys.h"
 #include "daymark/node/installation/state_files.h"
 
@@ -35,8 +36,7 @@ std::string handover_file(const Directory& directory) {
 }
 
 bool has_handover(const Directory& directory) {
-  std::error_code ignored;
-  return std::filesystem::exists(handover_file(directory), ignored);
+  return path_exists(handover_file(directory));
 }
 
 bool lists_party_key(const order::Charter& charter, const crypto::PublicKey& key) {

@@ -1,7 +1,5 @@
 #include "daymark/node/installation/production/metering_fleet.h"
 
-#include <filesystem>
-
 #include <fmt/format.h>
 
 #include "daymark/authority/access/grant_folder.h"
@@ -11,6 +9,7 @@
 #include "daymark/authority/health/expiries.h"
 #include "daymark/authority/orders/charter_renewal.h"
 #include "daymark/base/log.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/node/installation/production/handover.h"
 #include "daymark/node/installation/production/local_roles.h"
@@ -56,8 +55,7 @@ Outcome<void> renew_own_charter(const authority::AuthorityClient& server,
 
 Outcome<void> maintain_metering_fleet(const Directory& directory, const Context& context,
                                       UnixMillis now, Random& random) {
-  if (std::error_code none; !std::filesystem::exists(directory.part(key::authority), none))
-    return {};
+  if (!path_exists(directory.part(key::authority))) return {};
   DAYMARK_TRY(const std::vector<Byte> encoded, read_current_charter(directory));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), "charter"));
   if (!order::is_metering_only(charter)) return {};

@@ -1,8 +1,7 @@
 #include "daymark/node/installation/production/party_access.h"
 
-#include <filesystem>
-
 #include "daymark/base/file.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/node/installation/errors.h"
 #include "daymark/node/installation/state_files.h"
 #include "daymark/node/installation/trust.h"
@@ -10,7 +9,7 @@
 namespace daymark::installation {
 
 Outcome<void> check_party_access(const Directory& out) {
-  if (std::error_code none; !std::filesystem::exists(out.settings(), none)) return {};
+  if (!path_exists(out.settings())) return {};
   return refuse(errc::installation_other, out.root(),
                 "this directory contains an installation; choose another one with --out");
 }
@@ -22,7 +21,7 @@ Outcome<void> write_party_access(const Directory& installation, const Context& c
   DAYMARK_CHECK(make_folder(out.law()));
   DAYMARK_TRY(const std::vector<Byte> charter, read_file(installation.charter()));
   DAYMARK_CHECK(write_file(out.charter(), charter));
-  if (std::error_code none; std::filesystem::exists(installation.rules(), none)) {
+  if (path_exists(installation.rules())) {
     DAYMARK_TRY(const std::string rules, read_text(installation.rules()));
     DAYMARK_CHECK(write_text(out.rules(), rules));
   }

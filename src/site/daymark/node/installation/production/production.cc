@@ -9,6 +9,7 @@
 #include "daymark/authority/client/proposals.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
+#include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/net/http/http_client.h"
@@ -91,7 +92,7 @@ class ProductionPlanner {
                                                                  const char* suffix) const {
     if (request_.parties.empty()) return std::nullopt;
     const std::string file = request_.parties + "/" + party + suffix;
-    if (std::error_code none; !std::filesystem::exists(file, none)) return std::nullopt;
+    if (!path_exists(file)) return std::nullopt;
     return read_party_key(file, party, client::party_names(facts_.charter, ~tlog::MemberSet{0}));
   }
 
