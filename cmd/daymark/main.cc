@@ -28,8 +28,6 @@ struct ParserMessage {
 constexpr auto parser_messages = std::to_array<ParserMessage>({
     {"A subcommand is required", common_phrase::command_missing_or_unknown},
     {"(.*) is required", common_phrase::option_required},
-    {"The following arguments? (?:was|were) not expected: (.*)",
-     common_phrase::unexpected_arguments},
     {"(.*): [0-9]+ required .* missing", common_phrase::needs_value},
     {"(.*): At least ([0-9]+) required but received ([0-9]+)", common_phrase::too_few_values},
     {"Could not convert: (.*) = (.*)", common_phrase::invalid_value},
@@ -49,14 +47,30 @@ std::string parser_sentence(const std::string& message, Language language) {
   return message + ".";
 }
 
-Failure usage_error(const CLI::App& app, const std::string& problem, const Words& words,
-                    Language language) {
+const CLI::App& reached_command(const CLI::App& app) {
   const CLI::App* reached = &app;
   while (!reached->get_subcommands().empty())
     reached = reached->get_subcommands().front();
-  const std::string meant = meant_command(app, words);
+  return *reached;
+}
+
+/// CLI11 lists unexpected arguments backwards, and complains first about a required option that is
+/// missing only because it was mistyped.
+std::string problem_of(const CLI::App& app, const CLI::ParseError& error, Language language) {
+  const Words unexpected = app.remaining(true);
+  const bool is_mistyped = !meant_option(reached_command(app), unexpected).empty();
+  if (!is_mistyped && error.get_name() != "ExtrasError")
+    return parser_sentence(error.what(), language);
+  return common_phrase::unexpected_arguments.format(language, CLI::detail::join(unexpected, " "));
+}
+
+Failure usage_error(const CLI::App& app, const std::string& problem, const Words& words,
+                    Language language) {
+  const CLI::App& reached = reached_command(app);
+  std::string meant = meant_command(app, words);
+  if (meant.empty()) meant = meant_option(reached, app.remaining(true));
   const std::string advice = meant.empty()
-                                 ? common_phrase::see_help.format(language, full_name(*reached))
+                                 ? common_phrase::see_help.format(language, full_name(reached))
                                  : common_phrase::did_you_mean.format(language, meant);
   return {errc::usage_wrong, "", problem + advice};
 }
@@ -99,8 +113,8 @@ int run_command_line(Words words) {
     const Language language = session.language();
     std::string problem = in_language(verify.problem, language);
     if (problem.empty()) {
-      problem =
-          parser_sentence(is_unknown_topic ? "A subcommand is required" : error.what(), language);
+      problem = is_unknown_topic ? common_phrase::command_missing_or_unknown.format(language)
+                                 : problem_of(app, error, language);
     }
     return static_cast<int>(session.report(usage_error(app, problem, words, language)));
   } catch (const RefusedOutput& refused) {

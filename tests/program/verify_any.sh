@@ -49,7 +49,21 @@ same "options before the file" "$(result verify chip2.bundle --trust "$fleet")" 
 check "the help of a file's kind" grep -e --entry <(daymark verify suspend2.tlog-proof --help)
 head -c 200 chip2.bundle >cut-off
 same "a damaged bundle" "$(result verify bundle cut-off)" "$(result verify cut-off)"
+same "a damaged bundle names no charter" "" "$(daymark verify cut-off | grep '^charter')"
 
+# A charter is verified by its fingerprint.
+json 0 ".trusted and .fingerprint == \"$fleet\"" verify fleet.charter --trust "$fleet"
+json 1 '.fair and .trusted == false' verify fleet-2.charter --trust "$fleet"
+verdict() { daymark verify "$@" | tail -n 1 | cut -d: -f1; }
+same "the verdicts on a charter" "verified consistent refused" \
+  "$(verdict fleet.charter --trust "$fleet") $(verdict fleet.charter) $(verdict fleet-2.charter --trust "$fleet")"
+
+# Other commands say when a file is not what they need.
+check "a file of no known kind" grep 'sites.csv.*not of the kind that this command needs' <(daymark order show sites.csv 2>&1)
+check "a file of another kind" grep 'this is a bundle' <(daymark order submit chip2.bundle --authority http://127.0.0.1:1 2>&1)
+
+echo "$fleet" >fingerprint
+explains 'a fingerprint or a nonce.*--trust' fingerprint
 explains 'log inclusion proof. To verify it, also give --entry, --charter' suspend2.tlog-proof
 explains 'also give --charter\\.' suspend2.tlog-proof --entry=suspend2.entry
 explains 'record of a TPM.*--tpm-document' chip5.tpm-enrolment

@@ -46,12 +46,12 @@ Outcome<void> set_window(const NewStocktakeOptions& options, UnixMillis now,
   // Whole seconds are easier to read in reports.
   out.from = {now.value / 1000 * 1000};
   if (!options.from.empty()) {
-    DAYMARK_TRY(out.from, time_argument("--from", options.from));
+    DAYMARK_TRY(out.from, time_argument("--window-start", options.from));
   }
   out.until = out.from + window;
   if (out.until > now && out.until > out.from) return {};
   return refuse(
-      errc::usage_wrong, options.from.empty() ? "--window" : "--from",
+      errc::usage_wrong, options.from.empty() ? "--window" : "--window-start",
       "The time window must end in the future, but it would end at " + to_rfc3339(out.until));
 }
 
@@ -228,11 +228,11 @@ void define_audit_new(CLI::App& command, Session& session) {
   add_inventory_options(command, options->inventory);
   add_with_default(command, "--window", options->window,
                    "How long hosts have to answer, such as 10m or 2h");
-  command.add_option("--from", options->from,
+  command.add_option("--window-start", options->from,
                      "When the window opens, such as 2027-01-31T12:00:00Z (default: now)");
   command.add_option("--title", options->title,
                      "Title of the audit, shown to the hosts and in the result");
-  command.add_option("--site", options->sites,
+  command.add_option("--site-location", options->sites,
                      "Site as NAME=LAT,LON[,KM], where KM is the greatest distance that a host's "
                      "round trips may allow (default: 500; 0 for no limit)");
   command.add_option("--beacon", options->beacons,
@@ -246,7 +246,7 @@ void define_audit_new(CLI::App& command, Session& session) {
   command.add_flag("--overwrite", options->replace, "Overwrite an existing challenge and list");
   command.footer(
       "Example: daymark audit new --list shipping.csv --window 10m --out site.challenge\n"
-      "  --site north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
+      "  --site-location north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
   on_run_translated(session, command,
                     [options, &session] { return make_stocktake(*options, session); });
 }

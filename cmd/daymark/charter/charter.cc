@@ -6,6 +6,8 @@
 #include "common/home.h"
 #include "common/options.h"
 #include "common/proposing.h"
+#include "verify/options.h"
+#include "verify/phrases.h"
 #include <fmt/format.h>
 
 #include "daymark/authority/client/charter_history.h"
@@ -13,6 +15,7 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/phrase.h"
+#include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/charter/charter_file.h"
 #include "daymark/order/charter/charter_text.h"
@@ -71,10 +74,26 @@ Outcome<Exit> show_charter(const std::string& file, const Session& session) {
   return Exit::success;
 }
 
-Outcome<Exit> check_charter(const std::string& file, const Session& session) {
+Outcome<Exit> check_charter(const std::string& file, const std::string& trust,
+                            const Session& session) {
+  DAYMARK_TRY(const std::optional<Digest> trusted, trust_argument(trust));
   DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
-  return print_report(CharterReport(charter, session.clock()->now()), session);
+  const CharterReport report(charter, session.clock()->now());
+  const Language language = session.language();
+  const std::string fingerprint = to_hex(charter.hash);
+  const bool is_other = trusted && *trusted != charter.hash;
+  const Phrase& verdict = is_other         ? verify_phrase::charter_other
+                          : report.refused ? verify_phrase::charter_unfair
+                          : trusted        ? verify_phrase::charter_verified
+                                           : verify_phrase::charter_consistent;
+  nlohmann::ordered_json document = report_json(report, language);
+  document["fingerprint"] = fingerprint;
+  if (trusted) document["trusted"] = !is_other;
+  const std::string text = independence_warning(charter, document) + report_text(report, language);
+  session.print(document,
+                fmt::format("{}\n\n{}", trim(text), verdict.format(language, fingerprint)));
+  return exit_of(!report.refused && !is_other);
 }
 
 struct CharterExportOptions {
@@ -175,9 +194,12 @@ void define_charter_show(CLI::App& command, Session& session) {
 
 void define_charter_check(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
+  auto trust = std::make_shared<std::string>();
   add_required(command, "charter", *file, "Charter file");
+  add_trust_option(command, *trust);
   command.footer("Example: daymark charter check fleet.charter");
-  session.on_run(command, [file, &session] { return check_charter(*file, session); });
+  session.on_run(command,
+                 [file, trust, &session] { return check_charter(*file, *trust, session); });
 }
 
 void define_charter_export(CLI::App& command, Session& session) {

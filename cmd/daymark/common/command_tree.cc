@@ -176,12 +176,16 @@ std::size_t edit_distance(const std::string& a, const std::string& b) {
   return last[b.size()];
 }
 
+/// A name is a suggestion for `word` if their distance is less than this.
+std::size_t distance_limit(const std::string& word) {
+  return std::min<std::size_t>(2, word.size() / 2) + 1;
+}
+
 /// The present name of the command that `word` most likely means, where `parent` is the command
 /// that was typed before it.
 std::string closest_command(const CLI::App& parent, const std::string& word) {
-  constexpr std::size_t distance_max = 2;
   std::string out;
-  std::size_t least = std::min(distance_max, word.size() / 2) + 1;
+  std::size_t least = distance_limit(word);
   const auto consider = [&](std::string_view name, const std::string& command) {
     const std::size_t distance = edit_distance(word, std::string(name));
     if (distance >= least) return;
@@ -263,6 +267,25 @@ std::string meant_command(const CLI::App& app, const Words& typed) {
     at = found.front();
   }
   return {};
+}
+
+std::string meant_option(const CLI::App& command, const Words& unexpected) {
+  const auto typed =
+      std::ranges::find_if(unexpected, [](const auto& word) { return word.starts_with("--"); });
+  if (typed == unexpected.end()) return {};
+  const std::string word = typed->substr(0, typed->find('=')).substr(2);
+  std::string out;
+  std::size_t least = distance_limit(word);
+  for (const CLI::App* at = &command; at != nullptr; at = at->get_parent()) {
+    for (const CLI::Option* const option : at->get_options()) {
+      const std::size_t distance = edit_distance(word, option->get_single_name());
+      if (option->get_lnames().empty() || option->get_group().empty() || distance >= least)
+        continue;
+      least = distance;
+      out = "--" + option->get_single_name();
+    }
+  }
+  return out;
 }
 
 }  // namespace daymark::cli

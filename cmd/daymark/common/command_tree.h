@@ -40,4 +40,8 @@ void each_command(
 /// none is close.
 [[nodiscard]] std::string meant_command(const CLI::App& app, const Words& typed);
 
+/// Suggests an option of `command` for the first word that looks like an option but is none.
+/// Returns an empty string if none is close.
+[[nodiscard]] std::string meant_option(const CLI::App& command, const Words& unexpected);
+
 }  // namespace daymark::cli

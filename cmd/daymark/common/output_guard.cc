@@ -81,10 +81,12 @@ constexpr auto output_rules = std::to_array<OutputRule>({
 
 /// The values of these arguments are words, after which a user may well name the output.
 constexpr auto word_arguments = std::to_array<std::string_view>(
-    {"command",   "id",       "kind",        "name",        "order",    "--account", "--at",
-     "--by",      "--gpu",    "--gpu-model", "--trust-gpu", "--as-of",  "gpus",      "--commit",
-     "--country", "--form",   "--host",      "--job",       "--month",  "--name",    "--near",
-     "--nonce",   "--reason", "--serial",    "--site",      "--system", "--text",    "--title"});
+    {"command",         "id",       "kind",     "name",     "order",
+     "--account",       "--at",     "--by",     "--gpu",    "--gpu-model",
+     "--trust-gpu",     "--as-of",  "gpus",     "--commit", "--country",
+     "--form",          "--host",   "--job",    "--month",  "--name",
+     "--near",          "--nonce",  "--reason", "--serial", "--site",
+     "--site-location", "--system", "--text",   "--title"});
 
 std::optional<OutputRule> output_rule_for(std::string_view command, std::string_view option) {
   const auto* const found = std::ranges::find_if(output_rules, [&](const OutputRule& rule) {

@@ -112,7 +112,10 @@ bool may_be_another(Errc code, const FileKind& kind) {
 std::string words_of(const Failure& failure, Language language) {
   const FileKind* const kind = failure.subject.empty() ? nullptr : kind_of_file(failure.subject);
   if (kind == nullptr || !may_be_another(failure.error.code, *kind)) {
-    return describe(failure, language);
+    const bool is_undecodable =
+        entry_of(failure.error.code).name.starts_with("cbor_") && path_exists(failure.subject);
+    return describe(failure, language) +
+           (is_undecodable ? common_phrase::damaged_or_other_kind.format(language) : "");
   }
   std::string what = "this is " + std::string(kind->name);
   if (!kind->advice.empty()) what += "; " + std::string(kind->advice);

@@ -115,7 +115,7 @@ void define_verify_bundle(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>();
   add_required(command, "file", *file, "Bundle");
-  command.add_option("--trust", *trust, "Fingerprint of the charter that you trust");
+  add_trust_option(command, *trust);
   command.footer("Example: daymark verify bundle gpu0.bundle --trust 3ba5…");
   session.on_run(command, [file, trust, &session] { return verify(*file, *trust, session); });
 }

@@ -237,11 +237,10 @@ Outcome<Exit> submit(const std::string& path, const AuthorityAccess& access, boo
                      const Session& session) {
   DAYMARK_TRY(const std::vector<Byte> bytes, read_file(path, order::order_file_size_max));
   DAYMARK_TRY(const authority::AuthorityClient client, client_of(access));
-  if (const auto file = order::parse_order_file(bytes)) {
-    // The authority's answer is printed unchanged, so ended geofences are only logged.
-    nlohmann::ordered_json ended;
-    DAYMARK_CHECK(guard_order_geofences(client, *file, {.ends = ends_fence}, ended, session));
-  }
+  DAYMARK_TRY(const order::OrderFile file, about(order::parse_order_file(bytes), path));
+  // The authority's answer is printed unchanged, so ended geofences are only logged.
+  nlohmann::ordered_json ended;
+  DAYMARK_CHECK(guard_order_geofences(client, file, {.ends = ends_fence}, ended, session));
   DAYMARK_TRY(const std::string answer, client.submit(bytes));
   DAYMARK_TRY(const nlohmann::json document, about(parse_json(answer), client.url()));
   if (!document.is_object()) return refuse(errc::json_malformed, client.url());

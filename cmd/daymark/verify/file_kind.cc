@@ -7,6 +7,7 @@
 #include "common/commands.h"
 #include "verify/phrases.h"
 
+#include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
@@ -92,6 +93,8 @@ constexpr auto file_kinds = std::to_array<FileKind>({
      "charter check"},
     {[](ByteView file) { return order::parse_order_file(file).has_value(); }, "an order",
      "see daymark order show", "verify order", "--charter"},
+    {[](ByteView file) { return from_hex_fixed<32>(trim(text_of(file))).has_value(); },
+     "a fingerprint or a nonce", "give its text with --trust or --nonce", "", "", true},
     {is_device_report, "device evidence", "see daymark verify evidence", "verify evidence"},
     {[](ByteView file) { return has_json_field(file, "parties"); }, "the source of a charter",
      "create the charter from it with daymark charter new", "", "", false, true},

@@ -25,6 +25,10 @@ Outcome<evidence::Challenge> challenge_argument(const std::string& option,
       "A nonce must be 8 to 64 bytes in hexadecimal, such as 5c1f5c1f5c1f5c1f, but got: " + text);
 }
 
+void add_trust_option(CLI::App& command, std::string& fingerprint) {
+  command.add_option("--trust", fingerprint, "Fingerprint of the charter that you trust");
+}
+
 Outcome<std::optional<Digest>> trust_argument(const std::string& text) {
   if (text.empty()) return std::nullopt;
   return hex_argument<32>("--trust", text);

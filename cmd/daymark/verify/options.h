@@ -18,6 +18,9 @@ void add_ascend_root_option(CLI::App& command, std::string& file);
 [[nodiscard]] Outcome<evidence::Challenge> challenge_argument(const std::string& option,
                                                               const std::string& text);
 
+/// Adds --trust for a command whose only trust anchor is a charter.
+void add_trust_option(CLI::App& command, std::string& fingerprint);
+
 /// Parses the charter's fingerprint in --trust, which may be empty. Errors: errc::usage_wrong.
 [[nodiscard]] Outcome<std::optional<Digest>> trust_argument(const std::string& text);
 

@@ -25,7 +25,7 @@ void define_verify_supernode(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
   auto trust = std::make_shared<std::string>();
   add_required(command, "file", *file, "Proof file written by `daymark simulate supernode`");
-  command.add_option("--trust", *trust, "Fingerprint of the charter that you trust");
+  add_trust_option(command, *trust);
   command.footer("Example: daymark verify supernode supernode/supernode.proof --trust 3ba5…");
   session.on_run(command,
                  [file, trust, &session] { return verify_supernode(*file, *trust, session); });

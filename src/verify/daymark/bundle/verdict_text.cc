@@ -60,7 +60,7 @@ std::string to_text(const BundleVerdict& verdict, Language language) {
       fmt::format("{}{}: {}\n", name_of(verdict.result), part, summary_of(verdict, language));
   if (history_of(verdict).shown() > 0)
     out += fmt::format("{}\n", sentence(verdict.reason, language));
-  out += fmt::format("charter {}\n", to_hex(verdict.charter));
+  if (verdict.charter != Digest{}) out += fmt::format("charter {}\n", to_hex(verdict.charter));
   if (verdict.metering_only) {
     out +=
         "This fleet only meters. One organisation holds all of its keys, so the bundle is "

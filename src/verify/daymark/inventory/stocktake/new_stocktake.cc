@@ -28,7 +28,7 @@ Outcome<void> check_new_challenge(ByteView file) {
   const auto parsed = parse_challenge(file);
   if (parsed) return {};
   const std::pair<FieldId, const char*> options[] = {{field::stocktake_title, "--title"},
-                                                     {field::stocktake_hall, "--site"},
+                                                     {field::stocktake_hall, "--site-location"},
                                                      {field::stocktake_beacon, "--beacon"}};
   const auto* const found =
       std::ranges::find(options, parsed.error().field, &std::pair<FieldId, const char*>::first);

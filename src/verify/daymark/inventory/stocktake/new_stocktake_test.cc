@@ -62,7 +62,7 @@ TEST_F(CreateStocktake, OverwritesOnlyOnRequestAndLeavesNoStrayList) {
 
 TEST_F(CreateStocktake, NamesTheOptionThatHostsWouldReject) {
   draft.halls = {{"north", {}, 1}, {"north", {}, 1}};
-  EXPECT_EQ(create("Serial\n1650324012345\n").error().subject, "--site");
+  EXPECT_EQ(create("Serial\n1650324012345\n").error().subject, "--site-location");
   draft.title.assign(title_size_max + 1, 'x');
   EXPECT_EQ(create("Serial\n1650324012345\n").error().subject, "--title");
 }

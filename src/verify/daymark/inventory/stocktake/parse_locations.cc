@@ -81,13 +81,13 @@ Outcome<Site> parse_site(const std::string& text) {
   const std::size_t count = argument ? argument->parts.size() : 0;
   if (count != 2 && count != 3) {
     return refuse(
-        errc::usage_wrong, "--site",
+        errc::usage_wrong, "--site-location",
         "Expected NAME=LAT,LON or NAME=LAT,LON,KM, such as north=1.35,103.82, not " + text);
   }
-  DAYMARK_TRY(const order::PlaceE7 place, parse_coordinates(*argument, "--site"));
+  DAYMARK_TRY(const order::PlaceE7 place, parse_coordinates(*argument, "--site-location"));
   const auto radius = count == 3 ? parse_radius(argument->parts[2]) : default_site_radius_km;
   if (!radius) {
-    return refuse(errc::usage_wrong, "--site",
+    return refuse(errc::usage_wrong, "--site-location",
                   "Expected a radius in whole km, up to 20038, not " + argument->parts[2]);
   }
   return Site{argument->name, place, *radius};

@@ -1,4 +1,4 @@
-// Parses the sites and beacons that `daymark audit new` takes as --site and --beacon.
+// Parses the values of --site-location and --beacon in `daymark audit new`.
 #pragma once
 
 #include <string>
