@@ -5,7 +5,7 @@
 // reach the same beacon. Each client address of a pair gets an upstream socket of its own, so that
 // the beacon sees as many sources as there are clients. Delays are fixed and symmetrical, without
 // jitter; packets leave at or after their time, never before. What the relay adds beyond the
-// stated round trip is measured by its test and stated in docs/spec/ranging.md.
+// stated round trip is measured by its test.
 #pragma once
 
 #include <atomic>

@@ -47,7 +47,7 @@ TEST(CheckAnswer, TheReferenceMultipliesMatrices) {
   EXPECT_EQ(answer.commitments.links[task.links], tree.head().root) << "the second chip's first";
 }
 
-/// These values come from a separate Python implementation of docs/spec/inventory.md, which lists
+/// These values come from a separate Python implementation of docs/spec/compute.md, which lists
 /// them.
 TEST(CheckAnswer, TheReferenceGivesTheNumbersOfTheDocument) {
   Task task;
