@@ -2,6 +2,7 @@
 
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/bundle/history.h"
@@ -9,7 +10,6 @@
 
 namespace daymark::bundle::phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
-#include "daymark/base/level_name.h"
 #include "daymark/bundle/phrases.def"
 #undef DAYMARK_PHRASE
 }  // namespace daymark::bundle::phrase

@@ -4,13 +4,13 @@
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/level_name.h"
 #include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/basis.h"
 
 namespace daymark::evidence::phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
-#include "daymark/base/level_name.h"
 #include "daymark/evidence/phrases.def"
 #undef DAYMARK_PHRASE
 }  // namespace daymark::evidence::phrase

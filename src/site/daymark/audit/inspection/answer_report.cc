@@ -9,6 +9,7 @@
 #include "daymark/audit/inspection/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
+#include "daymark/base/level_name.h"
 #include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/device/errors.h"
@@ -19,7 +20,6 @@ namespace daymark::inspection {
 namespace phrase {
 #define DAYMARK_PHRASE DAYMARK_PHRASE_CONSTANT
 #include "daymark/audit/inspection/phrases.def"
-#include "daymark/base/level_name.h"
 #undef DAYMARK_PHRASE
 }  // namespace phrase
 

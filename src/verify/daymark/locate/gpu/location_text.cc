@@ -147,10 +147,11 @@ std::string LocationPrinter::table(std::span<const Location> locations) const {
   for (const Location& one : locations) {
     const Observation& seen = one.observation;
     const bool is_measured = !seen.measurements.empty();
-    out.add_row(
-        {seen.target, seen.gpus.empty() ? "-" : to_hex(seen.gpus.front().chip.view()).substr(0, 8),
-         is_measured ? level_of(one) : "-", is_measured ? age_of(seen.as_of, now, language) : "-",
-         std::to_string(seen.measurements.size()), in_language(one.sentence, language)});
+    out.add_row({seen.target,
+                 seen.gpus.empty() ? "-" : to_hex(seen.gpus.front().chip.view()).substr(0, 8),
+                 is_measured ? level_name(one.verdict.level) : "-",
+                 is_measured ? age_of(seen.as_of, now, language) : "-",
+                 std::to_string(seen.measurements.size()), in_language(one.sentence, language)});
   }
   for (const Phrase& limit : limits_of(locations.front().observation))
     out.add_line(limit.format(language));
