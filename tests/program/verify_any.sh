@@ -60,7 +60,7 @@ same "the verdicts on a charter" "verified consistent refused" \
 
 # Other commands say when a file is not what they need.
 check "a file of no known kind" grep 'sites.csv.*not of the kind that this command needs' <(daymark order show sites.csv 2>&1)
-check "a file of another kind" grep 'this is a bundle' <(daymark order submit chip2.bundle --authority http://127.0.0.1:1 2>&1)
+check "a file of another kind" grep 'this is a charter' <(daymark order submit fleet.charter --authority http://127.0.0.1:1 2>&1)
 
 echo "$fleet" >fingerprint
 explains 'a fingerprint or a nonce.*--trust' fingerprint

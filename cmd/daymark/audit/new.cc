@@ -10,7 +10,6 @@
 #include "common/commands.h"
 #include "common/inventory_input.h"
 #include "common/options.h"
-#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -10,7 +10,6 @@
 #include "common/options.h"
 #include "usage/phrases.h"
 #include "usage/report.h"
-#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -1,7 +1,6 @@
 #include "daymark/agent/governor_host.h"
 
 #include <optional>
-#include <system_error>
 #include <utility>
 
 #include <fcntl.h>

@@ -1,7 +1,6 @@
 #include "daymark/node/gpu_holders.h"
 
 #include <algorithm>
-#include <optional>
 #include <sstream>
 
 #include <fmt/format.h>

@@ -1,7 +1,5 @@
 #include "daymark/tpm/port.h"
 
-#include <system_error>
-
 #include "daymark/base/file.h"
 #include "daymark/base/path_exists.h"
 #include "daymark/governor/errors.h"

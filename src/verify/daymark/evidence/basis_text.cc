@@ -1,7 +1,6 @@
 // Prints a Basis as a sentence and as JSON.
 #include <vector>
 
-#include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/level_name.h"

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "daymark/base/bytes.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
@@ -18,10 +19,6 @@ namespace {
 constexpr std::string_view label_line_start = R"({"id":")";
 /// The file is read in blocks of this size, which is far more than the longest line.
 constexpr std::size_t label_block_size = std::size_t{1} << 20U;
-
-ByteView bytes_of(std::string_view text) {
-  return {reinterpret_cast<const Byte*>(text.data()), text.size()};  // NOLINT(*-reinterpret-cast)
-}
 
 Result<JobLabel> parse_label(std::string_view line) {
   DAYMARK_TRY(const nlohmann::json json, parse_json(line));

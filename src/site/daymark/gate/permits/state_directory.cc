@@ -9,6 +9,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "daymark/base/bytes.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
@@ -30,10 +31,6 @@ using nlohmann::json;
 constexpr std::size_t state_max = std::size_t{16} << 20U;
 constexpr std::uintmax_t log_max = std::uintmax_t{16} << 20U;
 constexpr std::array<std::string_view, 4> stage_names{"none", "asked", "frozen", "killed"};
-
-ByteView view_of(std::string_view text) {
-  return {reinterpret_cast<const Byte*>(text.data()), text.size()};  // NOLINT(*-reinterpret-cast)
-}
 
 json job_json(const JobRecord& job) {
   json out{{"name", job.name},
@@ -165,7 +162,7 @@ Outcome<StateDirectory> StateDirectory::open(const installation::Directory& fold
 }
 
 usage::JobLabel StateDirectory::label_of(const std::string& job) const {
-  const std::array<ByteView, 3> parts{view_of("daymark gate salt v1"), secret_, view_of(job)};
+  const std::array<ByteView, 3> parts{bytes_of("daymark gate salt v1"), secret_, bytes_of(job)};
   const Digest hash = crypto::sha256(parts);
   usage::JobLabel out;
   std::copy_n(hash.begin(), out.salt.size(), out.salt.begin());
@@ -176,7 +173,7 @@ usage::JobLabel StateDirectory::label_of(const std::string& job) const {
 Outcome<void> StateDirectory::keep(const GateState& state) const {
   const AsOwner owner(folder_.root());
   PosixCalls calls;
-  return write_file_soon(calls, folder_.gate() + "/state.json", view_of(print_gate_state(state)));
+  return write_file_soon(calls, folder_.gate() + "/state.json", bytes_of(print_gate_state(state)));
 }
 
 void StateDirectory::log(const PermitLogEntry& note, UnixMillis time) const {

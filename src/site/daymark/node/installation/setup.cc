@@ -13,7 +13,6 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/path_exists.h"
-#include "daymark/base/time.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/node/installation/certificate.h"
 #include "daymark/node/installation/trust.h"
