@@ -1,4 +1,5 @@
 // Parses the command line, runs the command and explains usage errors.
+#include <algorithm>
 #include <array>
 #include <exception>
 #include <regex>
@@ -56,8 +57,11 @@ const CLI::App& reached_command(const CLI::App& app) {
 
 /// CLI11 lists unexpected arguments backwards, and complains first about a required option that is
 /// missing only because it was mistyped.
-std::string problem_of(const CLI::App& app, const CLI::ParseError& error, Language language) {
-  const Words unexpected = app.remaining(true);
+std::string problem_of(const CLI::App& app, const CLI::ParseError& error, const Words& words,
+                       Language language) {
+  Words unexpected = app.remaining(true);
+  std::ranges::stable_sort(unexpected, {},
+                           [&](const auto& word) { return std::ranges::find(words, word); });
   const bool is_mistyped = !meant_option(reached_command(app), unexpected).empty();
   if (!is_mistyped && error.get_name() != "ExtrasError")
     return parser_sentence(error.what(), language);
@@ -114,7 +118,7 @@ int run_command_line(Words words) {
     std::string problem = in_language(verify.problem, language);
     if (problem.empty()) {
       problem = is_unknown_topic ? common_phrase::command_missing_or_unknown.format(language)
-                                 : problem_of(app, error, language);
+                                 : problem_of(app, error, words, language);
     }
     return static_cast<int>(session.report(usage_error(app, problem, words, language)));
   } catch (const RefusedOutput& refused) {

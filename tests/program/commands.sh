@@ -29,8 +29,9 @@ suggests "fleet admit" admitt
 suggests "fleet token" up tokn
 suggests "status" help statsu
 json 2 '.error.text | contains("not expected: --mnth 2027-01. Did you mean `--month`?")' usage statement --mnth 2027-01
-json 2 '.error.text | contains("Did you mean `--list`?")' audit new --lst=a.csv --out a
+json 2 '.error.text | contains("Did you mean `--inventory`?")' audit new --inventroy=a.csv --out a
 json 2 '.error.text | contains("Did you mean `--lang`?")' gpu list --lnag en
+json 2 '.error.text | contains("not expected: --charter b.")' verify bundle a --charter b
 json 2 '.error.text | contains("not expected: --nothing-like-it. See")' gpu list --nothing-like-it
 
 while IFS='|' read -r present released; do

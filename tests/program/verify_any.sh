@@ -27,7 +27,7 @@ explains() { json 2 ".error.text | test(\"$1\")" verify "${@:2}"; } # PATTERN AR
 enter 810b736
 fleet=$(sha256sum fleet.charter | cut -c1-64)
 like "verify bundle" chip2.bundle --trust "$fleet"
-like "charter check" fleet.charter
+like "verify charter" fleet.charter
 like "finding show" decided.finding --charter fleet.charter
 like "locate mesh" mesh/jurong.mesh mesh/jakarta.mesh mesh/cikarang.mesh --charter fleet.charter
 like "log verify --proof" suspend2.tlog-proof --entry suspend2.entry --charter fleet.charter
@@ -52,8 +52,11 @@ same "a damaged bundle" "$(result verify bundle cut-off)" "$(result verify cut-o
 same "a damaged bundle names no charter" "" "$(daymark verify cut-off | grep '^charter')"
 
 # A charter is verified by its fingerprint.
-json 0 ".trusted and .fingerprint == \"$fleet\"" verify fleet.charter --trust "$fleet"
-json 1 '.fair and .trusted == false' verify fleet-2.charter --trust "$fleet"
+json 0 ".verdict == \"verified\" and .fingerprint == \"$fleet\"" verify fleet.charter --trust "$fleet"
+json 3 '.verdict == "consistent"' verify fleet.charter --trust ""
+json 1 '.verdict == "refused" and .report.fair' verify fleet-2.charter --trust "$fleet"
+head -c 200 fleet.charter >cut-off
+json 3 '.error.name | startswith("cbor_")' verify cut-off
 verdict() { daymark verify "$@" | tail -n 1 | cut -d: -f1; }
 same "the verdicts on a charter" "verified consistent refused" \
   "$(verdict fleet.charter --trust "$fleet") $(verdict fleet.charter) $(verdict fleet-2.charter --trust "$fleet")"

@@ -16,6 +16,7 @@
 #include "daymark/audit/inspection/host_answer.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/numbered_copy.h"
 #include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/device/isolation/driver_release.h"
@@ -109,6 +110,10 @@ Outcome<Exit> answer_challenge(const AnswerOptions& options, const Session& sess
   const std::string file = inspection::answer_path(options.challenge, options.out, request.host);
   if (inspection::is_another_hosts_answer(file, answer.file, request.digest)) {
     session.log(audit_phrases(session)(stocktake_phrase::warning_replaces_answer, file));
+  } else if (std::ranges::any_of(answer.timings, [](const auto& one) { return !one.outcome; }) &&
+             inspection::is_answer_to(file, request.digest)) {
+    DAYMARK_TRY(const std::string kept, make_numbered_copy(file));
+    session.log(audit_phrases(session)(stocktake_phrase::kept_earlier_answer, kept));
   }
   DAYMARK_CHECK(write_file(file, answer.file));
   const inspection::AnswerReport report{request, answer, file};

@@ -133,7 +133,8 @@ std::string text_of_stocktake(const NewStocktakeOptions& options,
                to_hex(stocktake::digest_of_challenge(created.challenge_file)));
   }
   out += say(stocktake_phrase::wrote_challenge_and_list, options.out, list,
-             std::filesystem::path(options.out).filename().string());
+             std::filesystem::path(options.out).filename().string() +
+                 (challenge.halls.size() > 1 ? " --site NAME" : ""));
   return out;
 }
 
@@ -222,7 +223,7 @@ Outcome<Exit> make_stocktake(const NewStocktakeOptions& options, const Session& 
 
 void define_audit_new(CLI::App& command, Session& session) {
   auto options = std::make_shared<NewStocktakeOptions>();
-  add_required(command, "--list", options->file,
+  add_required(command, "--inventory", options->file,
                "Inventory file with the serials of GPUs, or with server serials and a GPU count");
   add_inventory_options(command, options->inventory);
   add_with_default(command, "--window", options->window,
@@ -244,7 +245,7 @@ void define_audit_new(CLI::App& command, Session& session) {
                "Challenge file to write; your private list is written beside it as NAME.list");
   command.add_flag("--overwrite", options->replace, "Overwrite an existing challenge and list");
   command.footer(
-      "Example: daymark audit new --list shipping.csv --window 10m --out site.challenge\n"
+      "Example: daymark audit new --inventory shipping.csv --window 10m --out site.challenge\n"
       "  --site-location north=1.35,103.82 --beacon b1.pub=1.29,103.85,192.0.2.1:4460");
   on_run_translated(session, command,
                     [options, &session] { return make_stocktake(*options, session); });

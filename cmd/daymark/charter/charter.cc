@@ -1,5 +1,5 @@
-// daymark charter new|show|check|export: creates, explains, checks and saves a charter, which says
-// who may do what to a fleet.
+// daymark charter new|show|check|export and daymark verify charter. A charter says who may do what
+// to a fleet.
 #include "charter/report.h"
 #include "common/amending.h"
 #include "common/commands.h"
@@ -15,7 +15,6 @@
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/phrase.h"
-#include "daymark/base/text.h"
 #include "daymark/crypto/random.h"
 #include "daymark/order/charter/charter_file.h"
 #include "daymark/order/charter/charter_text.h"
@@ -74,26 +73,32 @@ Outcome<Exit> show_charter(const std::string& file, const Session& session) {
   return Exit::success;
 }
 
-Outcome<Exit> check_charter(const std::string& file, const std::string& trust,
-                            const Session& session) {
+Outcome<Exit> check_charter(const std::string& file, const Session& session) {
+  DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
+  DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
+  return print_report(CharterReport(charter, session.clock()->now()), session);
+}
+
+Outcome<Exit> verify_charter_file(const std::string& file, const std::string& trust,
+                                  const Session& session) {
+  using enum bundle::BundleResult;
   DAYMARK_TRY(const std::optional<Digest> trusted, trust_argument(trust));
   DAYMARK_TRY(const std::vector<Byte> encoded, read_file(file, order::charter_size_max));
   DAYMARK_TRY(const order::Charter charter, about(order::parse_charter(encoded), file));
   const CharterReport report(charter, session.clock()->now());
+  auto result = trusted ? verified : consistent;
+  Phrase reason = trusted ? verify_phrase::charter_trusted : verify_phrase::charter_unconfirmed;
+  if (const bool is_other = trusted && *trusted != charter.hash; is_other || report.refused) {
+    result = refused;
+    reason = is_other ? verify_phrase::charter_other : verify_phrase::charter_unfair;
+  }
   const Language language = session.language();
   const std::string fingerprint = to_hex(charter.hash);
-  const bool is_other = trusted && *trusted != charter.hash;
-  const Phrase& verdict = is_other         ? verify_phrase::charter_other
-                          : report.refused ? verify_phrase::charter_unfair
-                          : trusted        ? verify_phrase::charter_verified
-                                           : verify_phrase::charter_consistent;
-  nlohmann::ordered_json document = report_json(report, language);
-  document["fingerprint"] = fingerprint;
-  if (trusted) document["trusted"] = !is_other;
-  const std::string text = independence_warning(charter, document) + report_text(report, language);
-  session.print(document,
-                fmt::format("{}\n\n{}", trim(text), verdict.format(language, fingerprint)));
-  return exit_of(!report.refused && !is_other);
+  session.print({{"verdict", name_of(result)},
+                 {"fingerprint", fingerprint},
+                 {"report", report_json(report, language)}},
+                findings_text(report, language) + reason.format(language, fingerprint));
+  return exit_of_result(result);
 }
 
 struct CharterExportOptions {
@@ -194,12 +199,19 @@ void define_charter_show(CLI::App& command, Session& session) {
 
 void define_charter_check(CLI::App& command, Session& session) {
   auto file = std::make_shared<std::string>();
-  auto trust = std::make_shared<std::string>();
   add_required(command, "charter", *file, "Charter file");
-  add_trust_option(command, *trust);
   command.footer("Example: daymark charter check fleet.charter");
+  session.on_run(command, [file, &session] { return check_charter(*file, session); });
+}
+
+void define_verify_charter(CLI::App& command, Session& session) {
+  auto file = std::make_shared<std::string>();
+  auto trust = std::make_shared<std::string>();
+  add_required(command, "file", *file, "Charter file");
+  add_trust_option(command, *trust);
+  command.footer("Example: daymark verify fleet.charter --trust 3ba5…");
   session.on_run(command,
-                 [file, trust, &session] { return check_charter(*file, *trust, session); });
+                 [file, trust, &session] { return verify_charter_file(*file, *trust, session); });
 }
 
 void define_charter_export(CLI::App& command, Session& session) {

@@ -116,6 +116,7 @@ class TreeBuilder {
         row->define(*command->group("Subcommands"), session);
         command->group(heading);
       }
+      command->preparse_callback([&session, row](std::size_t) { session.set_command(row->words); });
       add_released_options(*command, row->words);
       if (row->words != "service agent") add_login_key(*command);
       guard_outputs(*command, row->words, session);

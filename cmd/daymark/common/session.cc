@@ -109,14 +109,14 @@ bool may_be_another(Errc code, const FileKind& kind) {
 }
 
 /// The message for a failure. If the user gave a file of the wrong type, it says what the file is.
-std::string words_of(const Failure& failure, Language language) {
+std::string words_of(const Failure& failure, std::string_view command, Language language) {
   const FileKind* const kind = failure.subject.empty() ? nullptr : kind_of_file(failure.subject);
-  if (kind == nullptr || !may_be_another(failure.error.code, *kind)) {
-    const bool is_undecodable =
-        entry_of(failure.error.code).name.starts_with("cbor_") && path_exists(failure.subject);
-    return describe(failure, language) +
-           (is_undecodable ? common_phrase::damaged_or_other_kind.format(language) : "");
-  }
+  const bool is_misread = kind == nullptr ? entry_of(failure.error.code).name.starts_with("cbor_")
+                                          : may_be_another(failure.error.code, *kind);
+  if (!is_misread || !path_exists(failure.subject)) return describe(failure, language);
+  // Some kinds are recognised by their first bytes, so a damaged file can be of the right kind.
+  if (kind == nullptr || (kind->command == command && kind->needs.empty()))
+    return describe(failure, language) + common_phrase::damaged_or_other_kind.format(language);
   std::string what = "this is " + std::string(kind->name);
   if (!kind->advice.empty()) what += "; " + std::string(kind->advice);
   return describe(localised_failure(language, Failure(errc::file_kind, failure.subject, what)),
@@ -128,11 +128,11 @@ std::string words_of(const Failure& failure, Language language) {
 Exit Session::report(const Failure& failure) const {
   const Exit status = failure.error.code == errc::usage_wrong ? Exit::wrong_use : Exit::not_done;
   if (!json_) {
-    log(words_of(failure, language()));
+    log(words_of(failure, command_, language()));
     return status;
   }
   nlohmann::ordered_json error = error_json(failure.error.code, language());
-  error["text"] = words_of(failure, language());
+  error["text"] = words_of(failure, command_, language());
   print({{"error", error}}, {});
   return status;
 }

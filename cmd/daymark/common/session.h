@@ -54,6 +54,9 @@ class Session {
   /// Prints the error, as JSON if --json is given, and returns its exit status.
   [[nodiscard]] Exit report(const Failure& failure) const;
 
+  /// Names the running command by its present words, which must outlive the session.
+  void set_command(std::string_view words) { command_ = words; }
+
   /// Makes `work` the action of `command`: its result becomes the exit status of the program.
   void on_run(CLI::App& command, std::function<Outcome<Exit>()> work);
 
@@ -65,6 +68,7 @@ class Session {
  private:
   bool json_ = false;
   bool is_confirmed_ = false;
+  std::string_view command_;
   std::string language_;
   std::string clock_file_;
   Exit exit_ = Exit::success;

@@ -63,6 +63,11 @@ bool is_host_usage(ByteView content) {
   return text.starts_with("\x84\x01\x60") || text.starts_with("\x84\x01\x67");
 }
 
+/// A charter is a CBOR array of twelve items more than its version, which is followed by an ID.
+bool starts_like_charter(ByteView content) {
+  return content.size() > 2 && content[0] == 0x8c + content[1] && content[2] == 0x50;
+}
+
 template <auto Parse>
 bool has_signed_payload(ByteView content) {
   const auto message = cbor::parse_sign1(content);
@@ -90,7 +95,7 @@ constexpr auto file_kinds = std::to_array<FileKind>({
     {[](ByteView file) { return bundle::parse_bundle(file).has_value(); }, "a bundle",
      "see daymark verify bundle", "verify bundle"},
     {[](ByteView file) { return order::parse_charter(file).has_value(); }, "a charter", "",
-     "charter check"},
+     "verify charter"},
     {[](ByteView file) { return order::parse_order_file(file).has_value(); }, "an order",
      "see daymark order show", "verify order", "--charter"},
     {[](ByteView file) { return from_hex_fixed<32>(trim(text_of(file))).has_value(); },
@@ -108,6 +113,7 @@ constexpr auto file_kinds = std::to_array<FileKind>({
            .contains("daymark-bundle-v1");
      },
      "a bundle", "", "verify bundle", "", true},
+    {starts_like_charter, "a damaged charter", "", "verify charter", "", true},
     {is_host_usage, "the proof of a host's usage", "", "verify usage", "", true},
     {[](ByteView file) { return order::parse_finding_file(file).has_value(); }, "a finding", "",
      "order finding show", "", true},

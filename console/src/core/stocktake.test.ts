@@ -173,7 +173,7 @@ test('stocktake: module and program read inventory files alike', () => {
   for (const [content, expected, option, value = ''] of cases) {
     audit.write('gpus.in', content);
     const json = audit.run(
-      `audit new --list gpus.in --out p.challenge --overwrite ${option ? `--${option} ${value}` : ''}`,
+      `audit new --inventory gpus.in --out p.challenge --overwrite ${option ? `--${option} ${value}` : ''}`,
     );
     const given = (name: string) => (option === name ? [value] : []);
     const reading: Reading = [

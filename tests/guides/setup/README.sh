@@ -18,6 +18,6 @@ fingerprint=$(jq -r .fingerprint .daymark/client/context.json)
 printf 'Serial,Model,Site\n1652007000001,H20,singapore\n1652007000002,H20,singapore\n1652007000003,H20,singapore\n' >gpus.csv
 daymark charter keygen beacon
 command daymark --clock-file "$clock" service beacon --key beacon.key --location 1.29,103.85 --listen 127.0.0.1:4460 &
-daymark audit new --list gpus.csv --out site.challenge --site-location singapore=1.35,103.82,1000 --beacon beacon.pub=1.29,103.85,127.0.0.1:4460
+daymark audit new --inventory gpus.csv --out site.challenge --site-location singapore=1.35,103.82,1000 --beacon beacon.pub=1.29,103.85,127.0.0.1:4460
 mkdir answers
 until daymark audit answer site.challenge --host node7 --dir none --out answers | grep 'km away'; do sleep 0.2; done

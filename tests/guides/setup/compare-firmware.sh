@@ -3,7 +3,7 @@
 simulate() { # NAME MOCK_OPTION…
   "$GUIDE_SOURCE/tools/mock_bmc.py" --retry-after 0 "$@" &
   while [ ! -e "$1/bmcs.csv" ] && kill -0 $!; do sleep 0.2; done
-  daymark audit new --list "$1/shipping.csv" --out "$1/site.challenge"
+  daymark audit new --inventory "$1/shipping.csv" --out "$1/site.challenge"
   daymark audit answer "$1/site.challenge" --bmcs "$1/bmcs.csv" \
     --credentials "$1/credentials.csv" --tls-ca "$1/tls-ca.pem" --out "$1/answers"
   kill $! && wait $!

@@ -20,7 +20,7 @@ constexpr std::array<std::string_view, 2> report_commands{
 constexpr Commands version_commands{"daymark audit host"};
 constexpr Commands bundle_commands{"daymark evidence bundle --gpu gpu0 --out gpu0.bundle"};
 constexpr std::array<std::string_view, 3> stocktake_commands{
-    "daymark audit new --list shipping.csv --window 10m --out site.challenge",
+    "daymark audit new --inventory shipping.csv --window 10m --out site.challenge",
     "daymark audit answer site.challenge --out node7.answer",
     "daymark audit compare site.challenge *.answer --save-record site.record"};
 constexpr Commands host_commands{"daymark audit host --json > host-audit.json"};

@@ -27,6 +27,13 @@ std::set<std::string> uuids_in_answer(ByteView file, const Digest& challenge) {
   return out;
 }
 
+std::set<std::string> uuids_in_file(const std::string& file, const Digest& challenge) {
+  std::error_code ignored;
+  if (!std::filesystem::is_regular_file(file, ignored)) return {};
+  const auto content = read_file(file, stocktake::answer_size_max);
+  return content ? uuids_in_answer(*content, challenge) : std::set<std::string>();
+}
+
 }  // namespace
 
 Outcome<AnswerRequest> read_request(const std::string& challenge, const HostOverrides& overrides,
@@ -74,13 +81,13 @@ std::string answer_path(const std::string& challenge, std::string out, const std
 }
 
 bool is_another_hosts_answer(const std::string& file, ByteView own, const Digest& challenge) {
-  std::error_code ignored;
-  if (!std::filesystem::is_regular_file(file, ignored)) return false;
-  const auto earlier = read_file(file, stocktake::answer_size_max);
-  if (!earlier) return false;
-  const std::set<std::string> theirs = uuids_in_answer(*earlier, challenge);
+  const std::set<std::string> theirs = uuids_in_file(file, challenge);
   const auto is_theirs = [&](const std::string& uuid) { return theirs.contains(uuid); };
   return !theirs.empty() && std::ranges::none_of(uuids_in_answer(own, challenge), is_theirs);
+}
+
+bool is_answer_to(const std::string& file, const Digest& challenge) {
+  return !uuids_in_file(file, challenge).empty();
 }
 
 }  // namespace daymark::inspection

@@ -35,4 +35,7 @@ struct HostOverrides {
 [[nodiscard]] bool is_another_hosts_answer(const std::string& file, ByteView own,
                                            const Digest& challenge);
 
+/// True if the file answers this challenge and reports a GPU.
+[[nodiscard]] bool is_answer_to(const std::string& file, const Digest& challenge);
+
 }  // namespace daymark::inspection

@@ -63,7 +63,7 @@ Outcome<NewStocktake> create_stocktake(Challenge challenge, InventoryList invent
                     inventory.machines};
   if (list.mapping.size() > mapping_size_max) {
     return refuse(
-        errc::usage_wrong, "--list",
+        errc::usage_wrong, "--inventory",
         "The file has too many tables to record how they were read. Select some with --sheet.");
   }
   if (now.value != 0 && challenge.from > now + minutes(5))
