@@ -97,6 +97,12 @@ unset 'pid_of[jurong]'
 at broken
 json 0 '([.accelerators[] | [.serial, .level]] == [["1650001", "L3"], ["1650003", "L0"]]) and .left_out[0].name == "device_lost"
   and .accelerators[1].problem.name == "device_lost" and .beacons[0].problem != null' "${answer[@]}" --out "$work/answers/broken"
+at signer
+cp "$work/hall.signer.answer" "$work/measured"
+json 0 '.beacons[0].problem != null' "${answer[@]}" --host signer --hall north
+check "the measured answer is kept" cmp "$work/measured" "$work/hall.signer.answer.1"
+mv "$work/hall.signer.answer.1" "$work/hall.signer.answer"
+at broken
 piped() { daymark stocktake answer - --out - <"$work/hall.challenge" >"$work/piped" && [ -s "$work/piped" ]; }
 check "through a pipe, as by ssh" piped
 

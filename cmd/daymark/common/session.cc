@@ -146,10 +146,4 @@ void Session::run(const std::function<Outcome<Exit>()>& work) {
   exit_ = done ? *done : report(done.error());
 }
 
-nlohmann::ordered_json error_json(Errc code, Language language) {
-  return {{"code", static_cast<unsigned>(code)},
-          {"name", entry_of(code).name},
-          {"text", sentence(code, language)}};
-}
-
 }  // namespace daymark::cli

@@ -10,6 +10,7 @@
 
 #include "daymark/base/error_table.h"
 #include "daymark/base/failure.h"
+#include "daymark/base/json.h"
 #include "daymark/base/time.h"
 
 namespace daymark::cli {
@@ -73,9 +74,6 @@ class Session {
   std::string clock_file_;
   Exit exit_ = Exit::success;
 };
-
-/// Returns {"code", "name", "text"} for an error.
-[[nodiscard]] nlohmann::ordered_json error_json(Errc code, Language language);
 
 /// The exit status for a verdict: 0 if it is positive, otherwise 1.
 [[nodiscard]] constexpr Exit exit_of(bool positive) {

@@ -141,6 +141,12 @@ nlohmann::ordered_json time_or_null(UnixMillis time) {
   return text_or_null(time.value != 0 ? to_rfc3339(time) : "");
 }
 
+nlohmann::ordered_json error_json(Errc code, Language language) {
+  return {{"code", static_cast<unsigned>(code)},
+          {"name", entry_of(code).name},
+          {"text", sentence(code, language)}};
+}
+
 std::string shown_json(const json& value) {
   constexpr std::size_t most = 40;
   if (value.is_object()) return "an object";

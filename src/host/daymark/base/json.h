@@ -58,6 +58,9 @@ template <class Value>
 /// For structures in which the time 0 stands for none.
 [[nodiscard]] nlohmann::ordered_json time_or_null(UnixMillis time);
 
+/// Returns {"code", "name", "text"} for an error.
+[[nodiscard]] nlohmann::ordered_json error_json(Errc code, Language language);
+
 /// A value as a message shows it: at most 40 bytes, or "an object" or "a list".
 [[nodiscard]] std::string shown_json(const nlohmann::json& value);
 

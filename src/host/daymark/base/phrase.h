@@ -29,6 +29,12 @@ using Translated = std::array<std::string, 3>;
   return text.at(static_cast<std::size_t>(language));
 }
 
+template <class Write>
+[[nodiscard]] Translated in_each_language(const Write& write) {
+  return {write(Language::english), write(Language::simplified_chinese),
+          write(Language::traditional_chinese)};
+}
+
 /// The set of arguments that a fmt format string uses: bit N is set for argument N.
 [[nodiscard]] constexpr std::uint64_t placeholders_in(const char* text) {
   std::uint64_t used = 0;

@@ -1,6 +1,7 @@
 #include <fmt/ranges.h>
 
 #include "daymark/base/phrase.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/time.h"
 #include "daymark/entitlement/changes.h"
 
@@ -79,19 +80,15 @@ bool ends_a_restriction(const Change& change) {
   return is_identifier(change.aspect) && change.after == 0;
 }
 
-std::string date_text(UnixMillis time) {
-  return to_rfc3339({time.value / 1000 * 1000});
-}
-
 }  // namespace
 
 std::string describe(const Change& change, std::string_view gpus, Language language) {
-  std::string out =
-      phrase::dated.format(language, date_text(change.from), clause_of(change, gpus, language));
+  std::string out = phrase::dated.format(language, to_rfc3339_seconds(change.from),
+                                         clause_of(change, gpus, language));
   if (change.until == never) return out;
   const Phrase& lifted = change.returns ? phrase::stops_later : phrase::would_last_until;
   const Phrase& end = ends_a_restriction(change) ? lifted : phrase::lasts_until;
-  return out + end.format(language, date_text(change.until));
+  return out + end.format(language, to_rfc3339_seconds(change.until));
 }
 
 std::string describe_gpus(std::uint64_t count, const std::vector<std::string>& names,

@@ -82,11 +82,8 @@ std::string to_json(const BundleVerdict& verdict, Language language) {
   Json statements = Json::array();
   for (const Statement& statement : verdict.statements)
     statements.push_back(statement_json(statement, verdict));
-  const Json reason{{"code", static_cast<unsigned>(verdict.reason)},
-                    {"name", entry_of(verdict.reason).name},
-                    {"text", sentence(verdict.reason, language)}};
   return print_json(Json{{"verdict", name_of(verdict.result)},
-                         {"reason", reason},
+                         {"reason", error_json(verdict.reason, language)},
                          {"part", verdict.part.empty() ? Json(nullptr) : Json(verdict.part)},
                          {"charter", to_hex(verdict.charter)},
                          {"trial", verdict.trial && !verdict.metering_only},

@@ -91,10 +91,6 @@ Outcome<std::vector<Line>> lines_of(const Catalog& catalog, std::string_view id)
   return entry.system != nullptr ? lines_of(*entry.system) : lines_of(*entry.chip);
 }
 
-ordered_json json_of(const Figure& figure) {
-  return figure ? ordered_json(*figure) : ordered_json(nullptr);
-}
-
 const char* word_of(Agreement agreement) {
   if (agreement == Agreement::unknown) return "unknown";
   return agreement == Agreement::consistent ? "consistent" : "deviates";
@@ -194,7 +190,7 @@ Outcome<std::string> show_json(const Catalog& catalog, std::string_view id) {
       out[line.key] = line.text;
       continue;
     }
-    out[line.key] = {{"value", json_of(line.figure)}, {"unit", line.unit}};
+    out[line.key] = {{"value", value_or_null(line.figure)}, {"unit", line.unit}};
   }
   return print_json(out, 2);
 }

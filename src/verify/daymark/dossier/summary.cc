@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/phrase.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"
@@ -21,12 +22,6 @@ using evidence::Basis;
 const std::array<Translated, 8> state_titles{
     {phrase::contradicted, phrase::proved, phrase::reported, phrase::not_shown, phrase::untestable,
      phrase::differs, phrase::explained, phrase::not_applicable}};
-
-template <class Say>
-Translated in_each_language(const Say& say) {
-  return {say(Language::english), say(Language::simplified_chinese),
-          say(Language::traditional_chinese)};
-}
 
 /// Says what the dossier shows about enrolment, if it has no recent bundle.
 Translated enrolment_in_words(const Dossier& dossier) {

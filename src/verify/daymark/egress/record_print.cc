@@ -35,19 +35,13 @@ Json sum_json(const Sum& sum) {
   return {{"bytes", sum.bytes}, {"packets", sum.packets}};
 }
 
-Json reason_json(Errc code, Language language) {
-  return {{"code", static_cast<unsigned>(code)},
-          {"name", entry_of(code).name},
-          {"text", sentence(code, language)}};
-}
-
 Json periods_json(const Record& record, Language language) {
   Json out = Json::array();
   for (const Period& one : record.periods) {
     out.push_back({{"from", to_rfc3339(one.from)},
                    {"until", to_rfc3339(one.until)},
                    {"way", name_of(one.way)},
-                   {"ending", reason_json(one.ending, language)}});
+                   {"ending", error_json(one.ending, language)}});
   }
   return out;
 }
@@ -57,7 +51,7 @@ Json gaps_json(const Record& record, Language language) {
   for (const Gap& one : gaps_of(record)) {
     out.push_back({{"from", to_rfc3339(one.from)},
                    {"until", to_rfc3339(one.until)},
-                   {"reason", reason_json(one.reason, language)}});
+                   {"reason", error_json(one.reason, language)}});
   }
   return out;
 }
@@ -174,7 +168,7 @@ std::string to_json(const SignedRecord& record, Language language) {
     interfaces.push_back({{"name", one.name}, {"bytes", one.bytes}});
   Json unseen = Json::array();
   for (const Errc code : from.unseen)
-    unseen.push_back(reason_json(code, language));
+    unseen.push_back(error_json(code, language));
   Json flows = Json::array();
   for (const Flow& flow : from.flows)
     flows.push_back(flow_json(flow));
@@ -213,12 +207,12 @@ std::string to_text(const SignedRecord& record, Language language) {
 
 std::string to_json(const DestinationCheck& check, Language language) {
   Json out{{"result", name_of(check.result)},
-           {"reason", reason_json(check.reason, language)},
+           {"reason", error_json(check.reason, language)},
            {"allowed", check.allowed},
            {"incomplete", Json::array()},
            {"undeclared", Json::array()}};
   for (const Errc code : check.incomplete)
-    out["incomplete"].push_back(reason_json(code, language));
+    out["incomplete"].push_back(error_json(code, language));
   for (const Flow& flow : check.undeclared)
     out["undeclared"].push_back(flow_json(flow));
   return print_json(out, 2);

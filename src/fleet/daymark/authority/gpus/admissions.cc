@@ -8,6 +8,7 @@
 #include "daymark/authority/sync/chip_hosts.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/timer.h"
+#include "daymark/cbor/items.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/named.h"
 
@@ -60,10 +61,6 @@ Outcome<void> update_carried(Admission& admission, const CarriedRestrictions& ca
 /// The subject of the host document that names the credential whose request was declined.
 constexpr std::string_view declined_subject = "declined";
 
-std::vector<Byte> bytes_from(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
 Outcome<void> write_each(Records& records, std::span<const Document> documents,
                          Outcome<void> (Records::*write)(const Document&)) {
   if (documents.empty()) return {};
@@ -95,7 +92,7 @@ Outcome<std::string> Admissions::sponsor_of(const ChipId& chip, ByteView helper_
 
 Outcome<void> Admissions::set_host(const ChipId& chip, const std::string& credential) {
   return records_.put_document(
-      {DocumentKind::host, chip, {}, bytes_from(bytes_of(credential)), clock_.now()});
+      {DocumentKind::host, chip, {}, cbor::owned(bytes_of(credential)), clock_.now()});
 }
 
 /// An enrolled chip stays with its host.
@@ -288,7 +285,7 @@ Outcome<AdmissionState> Admissions::add_to(Group& group, ByteView message, const
   if (known == next && !has_elapsed(hours(1), stored->received, clock_.now())) return out;
   if (!stored && caller.role == Role::agent) {
     group.writes.push_back(
-        {DocumentKind::host, out.chip, {}, bytes_from(bytes_of(caller.grant)), clock_.now()});
+        {DocumentKind::host, out.chip, {}, cbor::owned(bytes_of(caller.grant)), clock_.now()});
   }
   group.writes.push_back(
       {DocumentKind::admission, out.chip, {}, print_admission(next), clock_.now()});
@@ -317,8 +314,8 @@ Outcome<void> Admissions::decline_chip(const ChipId& chip) {
   // A host repeats its request every few seconds, and `fleet admit --all` would sign it.
   DAYMARK_TRY(const std::string sponsor, sponsor_of(chip));
   DAYMARK_CHECK(
-      records_.put_document({DocumentKind::host, chip, bytes_from(bytes_of(declined_subject)),
-                             bytes_from(bytes_of(sponsor)), clock_.now()}));
+      records_.put_document({DocumentKind::host, chip, cbor::owned(bytes_of(declined_subject)),
+                             cbor::owned(bytes_of(sponsor)), clock_.now()}));
   return remove(*stored);
 }
 
@@ -361,7 +358,7 @@ Outcome<void> Admissions::make_room_for_helper(const Caller& caller, HelperKind 
 Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) {
   DAYMARK_TRY(Helper helper, about(open_helper(message), "helper"));
   DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
-  const std::vector<Byte> key = bytes_from(helper.key.bytes);
+  const std::vector<Byte> key = cbor::owned(helper.key.bytes);
   const UnixMillis now = clock_.now();
   const auto same = std::ranges::find(kept, key, &Document::subject);
   if (same != kept.end()) {
@@ -376,9 +373,9 @@ Outcome<Helper> Admissions::take_helper(ByteView message, const Caller& caller) 
   } else {
     if (!is_named(message)) DAYMARK_CHECK(make_room_for_helper(caller, helper.kind));
     DAYMARK_CHECK(records_.put_document(
-        {DocumentKind::host, {}, key, bytes_from(bytes_of(caller.grant)), now}));
+        {DocumentKind::host, {}, key, cbor::owned(bytes_of(caller.grant)), now}));
   }
-  DAYMARK_CHECK(records_.put_document({DocumentKind::helper, {}, key, bytes_from(message), now}));
+  DAYMARK_CHECK(records_.put_document({DocumentKind::helper, {}, key, cbor::owned(message), now}));
   return helper;
 }
 
@@ -394,7 +391,7 @@ Outcome<std::vector<std::vector<Byte>>> Admissions::helpers() {
 
 Outcome<void> Admissions::decline_helper(const crypto::PublicKey& key) {
   DAYMARK_TRY(const auto kept, records_.documents(DocumentKind::helper, {}));
-  const auto same = std::ranges::find(kept, bytes_from(key.bytes), &Document::subject);
+  const auto same = std::ranges::find(kept, cbor::owned(key.bytes), &Document::subject);
   const bool waits = same != kept.end() && !is_named(same->body);
   return waits ? remove(*same) : refuse(errc::authority_not_found, "helper");
 }

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "daymark/authority/storage/record_queries_internal.h"
+#include "daymark/cbor/items.h"
 
 namespace daymark::authority::sql {
 
@@ -29,17 +30,13 @@ constexpr std::string_view chip_columns =
 constexpr std::string_view held_columns =
     "SELECT chip, key, slot, model, serial, released, head_seq, head_hash FROM chips ";
 
-std::vector<Byte> copy(ByteView bytes) {
-  return {bytes.begin(), bytes.end()};
-}
-
 Result<StoredOrder> read_order(const Columns& row) {
   StoredOrder out;
   DAYMARK_TRY(out.hash, row.array<32>(0));
   DAYMARK_TRY(const std::int64_t kind, row.integer(1));
   out.kind = static_cast<order::OrderKind>(kind);
   DAYMARK_TRY(const ByteView file, row.bytes(2));
-  out.file = copy(file);
+  out.file = cbor::owned(file);
   DAYMARK_TRY(out.submitted.value, row.integer(3));
   if (row.is_null(4)) return out;
   Publication publication;
@@ -96,7 +93,7 @@ Result<StoredAppeal> read_appeal_row(const Columns& row) {
   DAYMARK_TRY(out.index.value, row.unsigned_integer(3));
   DAYMARK_TRY(const std::string_view proof, row.text(4));
   DAYMARK_TRY(out.logged_at.value, row.integer(5));
-  out.envelope = copy(envelope);
+  out.envelope = cbor::owned(envelope);
   out.proof = proof;
   return out;
 }
@@ -108,7 +105,7 @@ Result<StoredFinding> read_finding_row(const Columns& row) {
   DAYMARK_TRY(out.index.value, row.unsigned_integer(2));
   DAYMARK_TRY(const std::string_view proof, row.text(3));
   DAYMARK_TRY(out.logged_at.value, row.integer(4));
-  out.file = copy(file);
+  out.file = cbor::owned(file);
   out.proof = proof;
   return out;
 }
@@ -121,8 +118,8 @@ Result<Document> read_document(const Columns& row) {
   DAYMARK_TRY(const ByteView subject, row.bytes(2));
   DAYMARK_TRY(const ByteView body, row.bytes(3));
   DAYMARK_TRY(out.received.value, row.integer(4));
-  out.subject = copy(subject);
-  out.body = copy(body);
+  out.subject = cbor::owned(subject);
+  out.body = cbor::owned(body);
   return out;
 }
 

@@ -5,6 +5,7 @@
 
 #include <fmt/ranges.h>
 
+#include "daymark/base/phrase.h"
 #include "daymark/base/text.h"
 #include "daymark/order/charter/check_internal.h"
 #include "daymark/order/charter/powers.h"
@@ -15,12 +16,6 @@
 namespace daymark::order {
 
 namespace {
-
-template <class Write>
-Translated in_each_language(const Write& write) {
-  return {write(Language::english), write(Language::simplified_chinese),
-          write(Language::traditional_chinese)};
-}
 
 class OutsideAnalysis {
  public:

@@ -11,6 +11,7 @@
 #include "daymark/base/csv_cell.h"
 #include "daymark/base/error_table.h"
 #include "daymark/base/json.h"
+#include "daymark/base/seconds.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"
 #include "daymark/evidence/device_history.h"
@@ -105,11 +106,6 @@ bool is_shown(const CensusCount& figure) {
   return !has_no_fence && (!is_rare || figure.count > 0);
 }
 
-/// Formats a time in whole seconds.
-std::string census_time_text(UnixMillis time) {
-  return to_rfc3339({time.value / 1000 * 1000});
-}
-
 /// Returns a text such as "94 (72–118)".
 std::string failures_text(const ExpectedFailures& honest) {
   return fmt::format("{:.{}f} ({}–{})", honest.expected, honest.expected < 10 ? 1 : 0, honest.low,
@@ -192,7 +188,7 @@ std::string chip_line(const CountedChip& chip) {
   for (const Fact fact : {Fact::model, Fact::host, Fact::site, Fact::rack})
     if (!chip.facts[fact].empty()) out += ", " + chip.facts[fact];
   if (!chip.chip.empty()) {
-    out += chip.heard ? "; last attested " + census_time_text(*chip.heard) : "; never attested";
+    out += chip.heard ? "; last attested " + to_rfc3339_seconds(*chip.heard) : "; never attested";
   }
   if (!chip.cause.empty()) out += "; " + chip.cause;
   return out + (chip.from.empty() ? "\n" : " [" + chip.from + "]\n");
@@ -206,7 +202,7 @@ bool is_on_silent_host(const Census& census, const CountedChip& chip) {
 }
 
 std::string since_words(const Census& census) {
-  return census.since ? "since the census of " + census_time_text(*census.since)
+  return census.since ? "since the census of " + to_rfc3339_seconds(*census.since)
                       : "since each GPU was enrolled (no earlier census was saved)";
 }
 
@@ -215,7 +211,7 @@ std::string since_words(const Census& census) {
 std::string to_text(const Census& census, std::size_t rows_most) {
   std::string out =
       fmt::format("{}\nAs of {}, {}\n\n{}", internal::summary_of(census, Language::english),
-                  census_time_text(census.at), since_words(census), counts_table(census));
+                  to_rfc3339_seconds(census.at), since_words(census), counts_table(census));
   for (const SilentHost& host : census.silent_hosts) {
     out += fmt::format(
         "{}: all {} GPUs are silent. This points to one common cause, not to separate failures.\n",
@@ -290,9 +286,10 @@ class CensusPage {
     const std::string out = fmt::format(
         "<h1>{}</h1>\n<p><b>{}</b></p>\n<p class=\"lead\">{} {} {}</p>\n", say(phrase::page_title),
         escape(internal::summary_of(census_, language_)),
-        phrase::as_of_words.format(language_, census_time_text(census_.at)),
-        census_.since ? phrase::since_last_words.format(language_, census_time_text(*census_.since))
-                      : say(phrase::since_start_words),
+        phrase::as_of_words.format(language_, to_rfc3339_seconds(census_.at)),
+        census_.since
+            ? phrase::since_last_words.format(language_, to_rfc3339_seconds(*census_.since))
+            : say(phrase::since_start_words),
         say(census_.is_normal() ? phrase::verdict_normal : phrase::look_words));
     const report::Page page{.style = report::PageStyle::census,
                             .title = say(phrase::page_title),
@@ -372,8 +369,8 @@ class CensusPage {
     return fmt::format(
         "<tr><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>\n", status,
         escape(facts[Fact::serial].empty() ? facts[Fact::uuid] : facts[Fact::serial]),
-        escape(facts[Fact::model]), escape(place), chip.heard ? census_time_text(*chip.heard) : "",
-        escape(cause));
+        escape(facts[Fact::model]), escape(place),
+        chip.heard ? to_rfc3339_seconds(*chip.heard) : "", escape(cause));
   }
 
   const Census& census_;

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "daymark/base/hex.h"
+#include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/evidence/basis.h"
 #include "daymark/inventory/firmware/errors.h"
@@ -121,12 +122,6 @@ std::string members_in_words(const Group& group, Language language) {
   return out + names_by_reason(others, language);
 }
 
-nlohmann::ordered_json match_reason_json(Errc code, Language language) {
-  return {{"code", static_cast<unsigned>(code)},
-          {"name", entry_of(code).name},
-          {"text", sentence(code, language)}};
-}
-
 nlohmann::ordered_json compared_group_json(const Group& group, Language language) {
   nlohmann::ordered_json out = to_json(group.configuration);
   out["compared"] = group.compared;
@@ -139,7 +134,7 @@ nlohmann::ordered_json compared_group_json(const Group& group, Language language
                            {"host", report.host},
                            {"device", to_hex(report.device)},
                            {"verdict", match_name(member.match())},
-                           {"reason", match_reason_json(member.reason, language)},
+                           {"reason", error_json(member.reason, language)},
                            {"differs_from_group", member.unlike_group},
                            {"differs_from_list", member.unlike_list},
                            {"changed", member.has_changed},
@@ -236,7 +231,7 @@ nlohmann::ordered_json to_json(const Inputs& inputs, std::span<const Group> grou
   out["skipped"] = nlohmann::ordered_json::array();
   for (const Skipped& one : inputs.skipped) {
     out["skipped"].push_back(
-        {{"name", sanitise(one.name)}, {"reason", match_reason_json(one.reason, language)}});
+        {{"name", sanitise(one.name)}, {"reason", error_json(one.reason, language)}});
   }
   return out;
 }

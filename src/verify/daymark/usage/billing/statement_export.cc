@@ -53,11 +53,6 @@ CsvRow statement_row(const Statement& statement, const Table& table, const Line&
   return out;
 }
 
-/// FOCUS wants whole seconds in UTC.
-std::string focus_time(UnixMillis time) {
-  return to_rfc3339({time.value / 1000 * 1000});
-}
-
 /// An empty cell is null. There are no discounts, so all four costs are the same.
 CsvRow focus_row(const Statement& statement, const Table& table, const Line& line, double price) {
   std::map<Column, std::string> names;
@@ -78,14 +73,14 @@ CsvRow focus_row(const Statement& statement, const Table& table, const Line& lin
           {"BillingAccountId", account},
           {"BillingAccountName", account},
           {"BillingCurrency", statement.currency.value_or("")},
-          {"BillingPeriodEnd", focus_time(period.end)},
-          {"BillingPeriodStart", focus_time(period.start)},
+          {"BillingPeriodEnd", to_rfc3339_seconds(period.end)},
+          {"BillingPeriodStart", to_rfc3339_seconds(period.start)},
           {"ChargeCategory", "Usage"},
           {"ChargeClass", ""},
           {"ChargeDescription", csv_cell("Allocated GPU hours on " + names[Column::model])},
           {"ChargeFrequency", "Usage-Based"},
-          {"ChargePeriodEnd", focus_time(statement.scope.until)},
-          {"ChargePeriodStart", focus_time(period.start)},
+          {"ChargePeriodEnd", to_rfc3339_seconds(statement.scope.until)},
+          {"ChargePeriodStart", to_rfc3339_seconds(period.start)},
           {"ConsumedQuantity", hours},
           {"ConsumedUnit", "GPU-Hours"},
           {"ContractedCost", cost},
