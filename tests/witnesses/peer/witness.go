@@ -22,7 +22,7 @@ type witness struct {
 	sync.Mutex
 	log    note.Verifier
 	signer cosigner
-	offset int64 // of the test's clock, in seconds: faketime does not reach a Go program
+	offset int64 // of the test's clock, in seconds: a preloaded library does not reach a Go program
 	folder string
 	latest tlog.Tree
 }
