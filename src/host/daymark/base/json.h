@@ -19,6 +19,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "daymark/base/error_table.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/failure.h"
 #include "daymark/base/hex.h"
