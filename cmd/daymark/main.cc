@@ -63,7 +63,7 @@ std::string problem_of(const CLI::App& app, const CLI::ParseError& error, const 
   std::ranges::stable_sort(unexpected, {},
                            [&](const auto& word) { return std::ranges::find(words, word); });
   const bool is_mistyped = !meant_option(reached_command(app), unexpected).empty();
-  if (!is_mistyped && error.get_name() != "ExtrasError")
+  if (!is_mistyped && dynamic_cast<const CLI::ExtrasError*>(&error) == nullptr)
     return parser_sentence(error.what(), language);
   return common_phrase::unexpected_arguments.format(language, CLI::detail::join(unexpected, " "));
 }
