@@ -16,9 +16,10 @@ Json firmware_json(const std::vector<Firmware>& firmware) {
 
 Json links_json(const std::vector<Link>& links) {
   Json out = Json::array();
-  for (const Link& one : links)
+  for (const Link& one : links) {
     out.push_back(
         {{"kind", one.kind}, {"peer", text_or_null(one.peer)}, {"pci", text_or_null(one.pci)}});
+  }
   return out;
 }
 

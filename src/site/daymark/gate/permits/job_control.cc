@@ -10,6 +10,7 @@
 #include "daymark/gate/job_freezer.h"
 #include "daymark/gate/kernel/errors.h"
 #include "daymark/os/cgroup.h"
+#include "daymark/os/proc_fs.h"
 
 namespace daymark::permits {
 

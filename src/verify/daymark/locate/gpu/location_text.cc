@@ -50,10 +50,10 @@ std::string age_of(UnixMillis time, UnixMillis now, Language language) {
 std::string level_line(const Location& location, const LocationPrinter& printer) {
   const UnixMillis as_of = location.observation.as_of;
   const std::string time = to_rfc3339(whole_seconds(as_of));
+  const std::string level = level_name(location.verdict.level);
   if (is_ahead(as_of, printer.now))
-    return phrase::level_line_ahead.format(printer.language, level_name(location.verdict.level),
-                                           time);
-  return phrase::level_line.format(printer.language, level_name(location.verdict.level),
+    return phrase::level_line_ahead.format(printer.language, level, time);
+  return phrase::level_line.format(printer.language, level,
                                    age_of(as_of, printer.now, printer.language), time);
 }
 
