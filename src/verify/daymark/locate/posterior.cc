@@ -14,7 +14,6 @@ namespace daymark::locate {
 namespace {
 
 constexpr double sphere_km = 6371.0088;
-constexpr double farthest_km = 20'100;
 constexpr std::size_t bins = 7;
 // The path lengths at the edges of the bins, and at their centres.
 constexpr std::array<double, bins - 1> bin_edges_km{30, 100, 300, 1000, 3000, 8000};

@@ -7,6 +7,7 @@
 #include "daymark/authority/protocol/parsed_order.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/json.h"
+#include "daymark/base/time.h"
 #include "daymark/order/check_order.h"
 #include "daymark/order/named.h"
 #include "daymark/order/reviewed_signing.h"

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "daymark/catalog/names.h"
+#include "daymark/model/impact/estimate.h"
 #include "daymark/model/impact/number_format.h"
 
 namespace daymark::impact {

@@ -8,6 +8,7 @@
 #include <nghttp2/nghttp2.h>
 #include <poll.h>
 
+#include "daymark/base/bytes.h"
 #include "daymark/base/text.h"
 #include "daymark/gate/permits/errors.h"
 #include "daymark/net/unix_address_internal.h"

@@ -5,6 +5,7 @@
 #include "daymark/evidence/cvm/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/tpm/tpm_event_log.h"
+#include "daymark/evidence/tpm/tpm_fields_internal.h"
 #include "daymark/evidence/tpm/tpm_hash_internal.h"
 #include "daymark/evidence/tpm/tpm_public.h"
 

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "daymark/base/bytes.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/errors.h"
 
