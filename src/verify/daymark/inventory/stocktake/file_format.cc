@@ -1,8 +1,8 @@
 #include <algorithm>
 
-#include "daymark/base/bytes.h"
 #include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/file_format_internal.h"
 
 namespace daymark::stocktake::internal {
 
