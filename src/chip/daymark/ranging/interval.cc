@@ -82,7 +82,7 @@ bool TimeInterval::beats(const SignedTime& newer, const SignedTime& older) const
   if (newer.received - older.received > same_round) return true;
   const Ends a = ends(newer, newer.received);
   const Ends b = ends(older, newer.received);
-  return a.latest - a.earliest <= b.latest - b.earliest;
+  return a.earliest > b.latest || a.latest - a.earliest <= b.latest - b.earliest;
 }
 
 Result<void> TimeInterval::feed(const SignedTime& answer) {

@@ -26,8 +26,8 @@ namespace daymark::ranging {
 /// Operators can't be more than beacons.
 inline constexpr std::size_t operators_max = order::beacons_max;
 
-/// Times of one operator that arrive within this span compete, and the narrowest is kept; after it
-/// the newest replaces the old one, whatever its width.
+/// Of one operator's times within this span, the narrowest is kept. A wider time replaces it after
+/// the span, or if it is later than the tick can explain, as after a pause of the machine.
 inline constexpr Millis same_round = seconds(60);
 
 /// One verified answer to a nonce of this chip.

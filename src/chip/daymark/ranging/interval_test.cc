@@ -129,6 +129,14 @@ TEST(TimeInterval, NarrowestOfARoundIsKeptAndTheNewestAfterIt) {
   EXPECT_EQ(time.at(later)->age.value, 0);
 }
 
+TEST(TimeInterval, WiderAnswerCountsAtOnceIfTheTickStoodStill) {
+  TimeInterval time({0, 0});
+  ASSERT_TRUE(time.feed({0, {5000}, {1}, {0}, {0}}));
+  ASSERT_TRUE(time.feed({0, {21'606'000}, {1}, {400}, {1000}}));
+  EXPECT_EQ(time.at({1000})->earliest.value, 21'605'999);
+  EXPECT_EQ(time.at({1000})->latest.value, 21'606'402);
+}
+
 TEST(TimeInterval, EarliestStandsWhereAWiderAnswerComes) {
   TimeInterval interval({0, 0});
   ASSERT_TRUE(interval.feed(answer_of(0, 10'000)));
