@@ -28,6 +28,11 @@ struct GateReports : ::testing::Test {
     EXPECT_TRUE(write_text(directory.context(), print_context(context)));
   }
 
+  /// The file's time is set because the kernel's clock does not follow `script/test --ahead`.
+  void set_age(std::chrono::minutes age) const {
+    std::filesystem::last_write_time(state_file, std::chrono::file_clock::now() - age);
+  }
+
   /// The status that the authority receives after `wait`, if any.
   std::string report(Millis wait = {}) {
     now = now + wait;
@@ -57,11 +62,11 @@ TEST_F(GateReports, ReportsEachChangeOnce) {
   ASSERT_TRUE(write_text(state_file, R"({"open": true, "jobs": []})"));
   EXPECT_EQ(report(), "open");
   ASSERT_TRUE(write_text(state_file, R"({"open": false, "jobs": []})"));
+  set_age(std::chrono::minutes(0));
   EXPECT_EQ(report(), "closed");
   set_gpu('b');
   EXPECT_EQ(report(), "closed");
-  std::filesystem::last_write_time(
-      state_file, std::filesystem::last_write_time(state_file) - std::chrono::minutes(2));
+  set_age(std::chrono::minutes(2));
   EXPECT_EQ(report(), "stale");
   std::filesystem::remove(state_file);
   EXPECT_EQ(report(), "none");
