@@ -92,6 +92,13 @@ void put_byte_strings(Writer& out, const Items& items) {
   put_list(out, items, &Writer::put_bytes);
 }
 
+/// Writes the digests, one after another, as one byte string.
+inline void put_digests(Writer& out, const std::vector<Digest>& digests) {
+  out.open_bytes(digests.size() * sizeof(Digest));
+  for (const Digest& one : digests)
+    out.put_raw(one);
+}
+
 /// Parses a message that is one array of byte strings. The result views `body`.
 [[nodiscard]] inline Result<std::vector<ByteView>> parse_byte_strings(ByteView body,
                                                                       std::size_t most) {

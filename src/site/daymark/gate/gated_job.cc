@@ -157,11 +157,6 @@ void GpuPermit::release() {
 
 namespace {
 
-/// Sleeps in real time, even if the gate's clock is simulated.
-void sleep_real(Millis span) {
-  std::this_thread::sleep_for(std::chrono::milliseconds(span.value));
-}
-
 Millis real_time_since(std::chrono::steady_clock::time_point start) {
   const auto elapsed = std::chrono::steady_clock::now() - start;
   return {std::chrono::floor<std::chrono::milliseconds>(elapsed).count()};
@@ -232,7 +227,8 @@ Outcome<int> GatedJob::run(const std::atomic<bool>& stop,
     } else {
       supervise(*child);
     }
-    sleep_real(options_.poll);
+    // The pause is in real time, even if the gate's clock is simulated.
+    std::this_thread::sleep_for(std::chrono::milliseconds(options_.poll.value));
   }
   // Lets each watch report its last findings.
   for (JobWatch* const watch : peers_.watches)

@@ -75,12 +75,6 @@ Result<std::vector<Opening>> openings(cbor::Reader& in, std::uint32_t count, std
   return out;
 }
 
-void put_digests(cbor::Writer& out, const std::vector<Digest>& digests) {
-  out.open_bytes(digests.size() * sizeof(Digest));
-  for (const Digest& one : digests)
-    out.put_raw(one);
-}
-
 void put_product(cbor::Writer& out, const ProductRow& product) {
   out.open_bytes(product.size() * 4);
   for (const std::int32_t sum : product) {
@@ -94,16 +88,16 @@ void put_product(cbor::Writer& out, const ProductRow& product) {
 void put_work(cbor::Writer& out, const WorkOpening& one) {
   out.open_array(4);
   out.put_bytes(bytes_in(one.before));
-  put_digests(out, one.before_path);
+  cbor::put_digests(out, one.before_path);
   put_product(out, one.product);
-  put_digests(out, one.path);
+  cbor::put_digests(out, one.path);
 }
 
 void put_memory(cbor::Writer& out, const MemoryOpening& one) {
   out.open_array(3);
   out.put_bytes(bytes_in(one.row));
-  put_digests(out, one.path);
-  put_digests(out, one.tag_path);
+  cbor::put_digests(out, one.path);
+  cbor::put_digests(out, one.tag_path);
 }
 
 }  // namespace
@@ -127,8 +121,8 @@ std::vector<Byte> print_answer(const ComputeAnswer& answer) {
   return cbor::encode([&](cbor::Writer& out) {
     answer_format.open(out);
     out.put_bytes(answer.task);
-    put_digests(out, answer.commitments.links);
-    put_digests(out, answer.commitments.rounds);
+    cbor::put_digests(out, answer.commitments.links);
+    cbor::put_digests(out, answer.commitments.rounds);
     cbor::put_list(out, answer.work, put_work);
     cbor::put_list(out, answer.memory, put_memory);
   });

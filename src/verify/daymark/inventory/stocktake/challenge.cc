@@ -190,12 +190,6 @@ Result<std::vector<Digest>> read_hashes(cbor::Reader& in) {
                                      : bad_form(in, field);
 }
 
-void put_hashes(cbor::Writer& out, const std::vector<Digest>& hashes) {
-  out.open_bytes(hashes.size() * sizeof(Digest));
-  for (const Digest& one : hashes)
-    out.put_raw(one);
-}
-
 Result<ExpectedAccelerator> read_accelerator(cbor::Reader& in) {
   constexpr FieldId field = field::stocktake_accelerator;
   DAYMARK_CHECK(in.enter_array_of(4, field));
@@ -267,7 +261,7 @@ std::vector<Byte> print_challenge(const Challenge& challenge) {
     out.put_unsigned(static_cast<std::uint64_t>(challenge.until.value));
     cbor::put_list(out, challenge.halls, put_site);
     cbor::put_list(out, challenge.beacons, put_beacon);
-    put_hashes(out, challenge.expected);
+    cbor::put_digests(out, challenge.expected);
     if (challenge.image) put_image_requirement(out, *challenge.image);
   });
 }
