@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Measures the service of a machine with eight GPUs together with its driver process, and prints lines for script/bench.
-#   host_load.sh FAKES SECONDS RELEASE_PROGRAM
+#   host_load.sh FAKES SECONDS RELEASE_PROGRAM|none
 # FAKES is the directory of the mock vendor libraries. The benchmark starts its own installation on the loopback interface. The program
 # of the last release runs beside it, so that other work on the machine affects both alike.
 #
@@ -9,11 +9,12 @@
 set -euo pipefail
 fakes=$1
 seconds=$2
-declare -A program=([present]=$(command -v daymark) [release]=$3)
+declare -A program=([present]=$(command -v daymark))
+[ "$3" = none ] || program[release]=$3
 work=$(mktemp -d)
 export DAYMARK_FAKE_NVML=$work/gpus
 run() { DAYMARK_HOME=$work/$1 "${program[$1]}" "${@:2}"; } # VERSION ARGUMENT…
-trap '{ run present down || true; run release down || true; } >/dev/null 2>&1; rm -rf "$work"' EXIT
+trap 'for version in "${!program[@]}"; do run "$version" down >/dev/null 2>&1 || true; done; rm -rf "$work"' EXIT
 for i in 0 1 2 3 4 5 6 7; do
   printf '%s\n' gpu "name NVIDIA H100 80GB HBM3" "uuid GPU-5fd4c1a$i-8b2e-4c7d-9a31-6e0f2b7d4c58" "serial 165292300470$i" \
     "pci 00000000:$((i + 1))B:00.0" "watts 600" "busy 97" "tensor 50" "clock 1700" "pids $((4000 + i))"
@@ -60,19 +61,19 @@ measure() { # VERSION: prints the percentage of a core, and the megabytes with s
   run "$1" down >/dev/null
 }
 
-start release 1s
-start present 1s
-measure release >"$work/release.result" &
+for version in "${!program[@]}"; do start "$version" 1s; done
+[ "$3" = none ] || measure release >"$work/release.result" &
 measure present >"$work/slow.result"
 wait $!
 start present 100ms
 measure present >"$work/fast.result"
-read -r release_share release_memory _ <"$work/release.result"
 read -r share memory resident <"$work/slow.result"
 read -r fast_share _ <"$work/fast.result"
 line slow "service of eight GPUs and its driver process, a sample a second" "% of a core" 0.2 "$share"
-line slow_to_release "  compared with the last release" times 1.1 "$(ratio "$share" "$release_share")"
 line memory "  their memory" MB 30 "$memory"
-line memory_to_release "  compared with the last release" times 1.1 "$(ratio "$memory" "$release_memory")"
 line memory_rss "  with shared pages counted twice" MB null "$resident"
 line fast "  ten samples a second" "% of a core" 2 "$fast_share"
+[ "$3" != none ] || exit 0
+read -r release_share release_memory _ <"$work/release.result"
+line slow_to_release "  CPU time compared with the last release" times 1.1 "$(ratio "$share" "$release_share")"
+line memory_to_release "  memory compared with the last release" times 1.1 "$(ratio "$memory" "$release_memory")"

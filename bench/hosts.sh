@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Measures the authority under hosts that use the real client over TLS, beside cff2357 and nginx. It prints lines for script/bench.
 #
-# Usage: bench/hosts.sh CFF2357_PROGRAM HOSTS IDLE_SECONDS [PART…]
+# Usage: bench/hosts.sh CFF2357_PROGRAM|none HOSTS IDLE_SECONDS [PART…]
 #
 # The parts are baselines, fleet, archive, postgres and enrolment, which are the default, and statements. A ratio is printed only if both of its
 # sides were measured. daymark, bench_hosts, bench_renewals, bench_statements and nginx must be in PATH.
@@ -105,11 +105,8 @@ measure_renewal() { # FUNCTION: the second renewal is measured, so that there is
   measure "$1"
 }
 
-baselines() {
+polling_release() {
   local hour
-  new_fleet "$previous" $((hosts / 50 + 1)) any enrolled
-  figure pipeline "CPU per renewal, in one process without a network" us \
-    "$(bench_renewals pipelines $((hosts * 4)) | jq -s '1e6 / (map(select(.unit == "1/s a core").value) | max)')"
   serve
   load attest round
   measure_renewal renew_by_polling
@@ -123,6 +120,12 @@ baselines() {
   hour+=" + $cpu"
   measure load helpers
   figure old_idle "cff2357: authority CPU per idle GPU and hour" ms "($hour + 12 * $cpu) * 1e3 / $gpus"
+}
+baselines() {
+  new_fleet "$([ "$previous" = none ] && echo daymark || echo "$previous")" $((hosts / 50 + 1)) any enrolled
+  figure pipeline "CPU per renewal, in one process without a network" us \
+    "$(bench_renewals pipelines $((hosts * 4)) | jq -s '1e6 / (map(select(.unit == "1/s a core").value) | max)')"
+  [ "$previous" = none ] || polling_release
   echo ok >"$work/run/index.html"
   cat >"$work/run/nginx.conf" <<END
 daemon off; master_process off; pid nginx.pid; events {}
