@@ -177,7 +177,7 @@ int main(int argc, char** argv) {
                                   std::filesystem::temp_directory_path().string(), ::getpid()));
   SystemClock clock;
   crypto::SystemRandom random;
-  const authority::AuthorityClient nobody("http://127.0.0.1");
+  const authority::AuthorityClient nobody("http://127.0.0.1:0");  // No server can have port 0.
   auto service = node::Service::open(service_at(folder.path()), {&clock, &random, &nobody});
   if (!service) fmt::print(stderr, "{}\n", describe(service.error()));
   require(service.has_value(), "the host service does not begin");
