@@ -2,7 +2,7 @@
 # Measures the service of a machine with eight GPUs together with its driver process, and prints lines for script/bench.
 #   host_load.sh FAKES SECONDS RELEASE_PROGRAM|none
 # FAKES is the directory of the mock vendor libraries. The benchmark starts its own installation on the loopback interface. The program
-# of the last release runs beside it, so that other work on the machine affects both alike.
+# of the last release, if given, runs beside it, so that other work on the machine affects both alike.
 #
 # Processor time is that of all threads and children, including those that have ended. Memory is the service's resident set plus each
 # child's proportional set (PSS). The child runs the same executable, so the sum of the resident sets counts their shared pages twice.
