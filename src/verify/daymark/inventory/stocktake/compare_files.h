@@ -33,8 +33,8 @@ struct CompareFilesOptions {
 };
 
 /// Errors: errc::stocktake_rehearsal for the record of a simulation without `simulation_root`,
-/// errc::stocktake_windows, errc::stocktake_before, errc::stocktake_trust, and those of
-/// open_stocktake and of the files.
+/// errc::stocktake_windows, errc::stocktake_before, errc::stocktake_trust,
+/// errc::stocktake_trust_other, and those of open_stocktake and of the files.
 [[nodiscard]] Outcome<StocktakeResult> compare_files(const CompareFilesOptions& options,
                                                      UnixMillis now);
 

@@ -5,6 +5,7 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
+#include "daymark/base/hex.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/stocktake_testing.h"
@@ -97,6 +98,15 @@ TEST_F(CompareFiles, RefusesALaterResultAsThePreviousOne) {
     EXPECT_EQ(result ? Errc{} : result.error().error.code,
               shift == hours(1) ? errc::stocktake_before_later : Errc{});
   }
+}
+
+TEST_F(CompareFiles, RefusesAStocktakeWhoseChallengeIsNotAmongTheTrustedOnes) {
+  options.trust = {to_hex(Digest{})};
+  const auto result = compare();
+  ASSERT_FALSE(result);
+  EXPECT_EQ(result.error().error.code, errc::stocktake_trust_other);
+  options.trust.push_back(to_hex(digest_of_challenge(print_challenge(stocktake.challenge))));
+  EXPECT_TRUE(compare());
 }
 
 TEST_F(CompareFiles, SelectsTheListThatMatchesTheChallenge) {

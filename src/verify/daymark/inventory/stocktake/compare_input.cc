@@ -56,6 +56,11 @@ bool is_later(const StocktakeResult& other, const StocktakeInput& input) {
   return !other.challenges.empty() && std::ranges::all_of(input.challenges, ends_first);
 }
 
+bool has_any_challenge(const StocktakeInput& input, std::span<const Digest> digests) {
+  return std::ranges::find_first_of(input.challenges, digests, {}, &LoadedChallenge::digest) !=
+         input.challenges.end();
+}
+
 class FileComparison {
  public:
   FileComparison(const CompareFilesOptions& options, const FileReader& read,
@@ -70,6 +75,8 @@ class FileComparison {
     }
     DAYMARK_CHECK(check_root(input.head, options_.files.front()));
     DAYMARK_TRY(const ReaderChoices reader, reader_choices(now));
+    if (!reader.challenges.empty() && !has_any_challenge(input, reader.challenges))
+      return refuse(errc::stocktake_trust_other, options_.files.front());
     return compare(input, &reader);
   }
 
