@@ -1,7 +1,6 @@
 // daymark console: opens the installation's web console in a browser, or saves it as one file.
 #include "console/console.h"
 
-#include <array>
 #include <cstdlib>
 
 #include "common/commands.h"

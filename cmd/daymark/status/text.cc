@@ -1,6 +1,5 @@
 #include "status/text.h"
 
-#include <algorithm>
 #include <optional>
 
 #include "common/localised.h"

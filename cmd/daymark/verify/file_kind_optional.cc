@@ -1,5 +1,4 @@
 // The kinds of files that belong to commands which the demo's build leaves out.
-#include <algorithm>
 #include <array>
 
 #include "verify/file_kind.h"

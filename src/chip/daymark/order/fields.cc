@@ -46,11 +46,6 @@ Result<void> read_key_into(cbor::Reader& in, FieldId field, crypto::PublicKey& o
   return ok();
 }
 
-Result<crypto::PublicKey> read_key(cbor::Reader& in, FieldId field) {
-  DAYMARK_TRY(const auto bytes, in.read_array_of_bytes<32>(field));
-  return crypto::PublicKey{bytes};
-}
-
 Result<PlaceE7> read_place(cbor::Reader& in, FieldId field) {
   PlaceE7 out;
   DAYMARK_TRY(out.latitude, read_degrees(in, latitude_e7_max, field));

@@ -23,7 +23,6 @@ using cbor::unix_seconds_max;
 /// A span in whole seconds.
 [[nodiscard]] Result<Millis> read_span(cbor::Reader& in, FieldId field);
 [[nodiscard]] Result<Digest> read_digest(cbor::Reader& in, FieldId field);
-[[nodiscard]] Result<crypto::PublicKey> read_key(cbor::Reader& in, FieldId field);
 [[nodiscard]] Result<void> read_key_into(cbor::Reader& in, FieldId field, crypto::PublicKey& out);
 [[nodiscard]] Result<PlaceE7> read_place(cbor::Reader& in, FieldId field);
 [[nodiscard]] Result<std::uint32_t> read_unsigned_32(cbor::Reader& in, FieldId field);

@@ -1,7 +1,6 @@
 #include "daymark/entitlement/changes.h"
 
 #include <algorithm>
-#include <functional>
 #include <numeric>
 #include <utility>
 

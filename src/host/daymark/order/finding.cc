@@ -1,7 +1,6 @@
 #include "daymark/order/finding.h"
 
 #include <algorithm>
-#include <memory>
 
 #include "daymark/cbor/cose.h"
 #include "daymark/cbor/items.h"
@@ -10,7 +9,6 @@
 #include "daymark/order/fields_internal.h"
 #include "daymark/order/finding_internal.h"
 #include "daymark/order/lawful_internal.h"
-#include "daymark/order/load_internal.h"
 #include "daymark/order/signed_file_internal.h"
 
 namespace daymark::order {

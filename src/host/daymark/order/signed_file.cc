@@ -2,7 +2,6 @@
 
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/items.h"
-#include "daymark/cbor/sign.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/fields_internal.h"
 #include "daymark/order/signed_file_internal.h"

@@ -1,7 +1,6 @@
 #include "daymark/token/token.h"
 
 #include <algorithm>
-#include <array>
 
 #include "daymark/base/file.h"
 #include "daymark/crypto/errors.h"

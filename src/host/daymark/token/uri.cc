@@ -1,7 +1,6 @@
 #include "daymark/token/uri.h"
 
 #include <algorithm>
-#include <array>
 #include <optional>
 
 #include "daymark/base/text.h"

@@ -1,5 +1,4 @@
 // cose-wg/Examples and Wycheproof's ECDSA.
-#include <algorithm>
 
 #include <fmt/format.h>
 

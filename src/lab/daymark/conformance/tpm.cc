@@ -1,6 +1,5 @@
 // Quotes and event logs of other projects' vTPMs, each with the verdict that its collection states.
 #include <array>
-#include <filesystem>
 
 #include <fmt/format.h>
 

@@ -11,8 +11,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "daymark/base/failure.h"
 #include "daymark/base/units.h"
 #include "daymark/device/driver.h"

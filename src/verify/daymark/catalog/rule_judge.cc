@@ -3,13 +3,11 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
-#include <utility>
 
 #include <fmt/format.h>
 
 #include "daymark/base/text.h"
 #include "daymark/catalog/figure_text_internal.h"
-#include "daymark/catalog/name_text_internal.h"
 
 namespace daymark::catalog {
 

@@ -1,6 +1,5 @@
 #include "daymark/catalog/rules.h"
 
-#include <algorithm>
 #include <array>
 #include <charconv>
 #include <chrono>

@@ -5,7 +5,6 @@
 #include <span>
 #include <utility>
 
-#include "daymark/dossier/errors.h"
 #include "daymark/dossier/statements_internal.h"
 #include "daymark/dossier/summary.h"
 #include "daymark/locate/gpu/location.h"

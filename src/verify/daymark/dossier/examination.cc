@@ -4,7 +4,6 @@
 
 #include "daymark/base/errors.h"
 #include "daymark/crypto/ports.h"
-#include "daymark/dossier/answers.h"
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/examine/stocktakes_internal.h"

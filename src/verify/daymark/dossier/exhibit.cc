@@ -1,6 +1,5 @@
 #include "daymark/dossier/exhibit.h"
 
-#include <algorithm>
 #include <array>
 
 #include "daymark/base/shell.h"

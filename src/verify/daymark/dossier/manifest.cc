@@ -1,7 +1,5 @@
 #include "daymark/dossier/manifest.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"

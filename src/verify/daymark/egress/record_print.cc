@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "daymark/base/csv_cell.h"
-#include "daymark/base/encode.h"
 #include "daymark/base/json.h"
 #include "daymark/base/text_table.h"
 #include "daymark/base/time.h"

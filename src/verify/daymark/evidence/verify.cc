@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "daymark/base/encode.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/evidence_text_internal.h"
 #include "daymark/evidence/governor/governor_eat.h"

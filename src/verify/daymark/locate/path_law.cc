@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 
 #include "daymark/locate/fence_internal.h"
 #include "daymark/locate/options.h"

@@ -1,7 +1,5 @@
 #include "daymark/sealing/opening.h"
 
-#include <fmt/format.h>
-
 #include "daymark/base/hex.h"
 #include "daymark/base/time.h"
 #include "daymark/crypto/errors.h"

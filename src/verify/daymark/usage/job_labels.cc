@@ -6,7 +6,6 @@
 
 #include "daymark/base/bytes.h"
 #include "daymark/base/errors.h"
-#include "daymark/base/file.h"
 #include "daymark/base/hex.h"
 #include "daymark/base/json.h"
 #include "daymark/crypto/ports.h"

@@ -1,7 +1,5 @@
 #include "daymark/authority/client/batch_review.h"
 
-#include <optional>
-
 #include <fmt/format.h>
 
 #include "daymark/authority/client/chip_list.h"

@@ -10,7 +10,6 @@
 #include "daymark/base/timer.h"
 #include "daymark/cbor/items.h"
 #include "daymark/order/errors.h"
-#include "daymark/order/named.h"
 
 namespace daymark::authority {
 

@@ -1,7 +1,5 @@
 #include "daymark/authority/health/expiries.h"
 
-#include <algorithm>
-
 #include "daymark/base/time.h"
 #include "daymark/order/charter_arithmetic.h"
 

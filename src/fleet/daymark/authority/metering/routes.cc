@@ -3,7 +3,6 @@
 #include "daymark/authority/authority.h"
 #include "daymark/authority/metering/collector.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/authority/routes/routes_internal.h"
 #include "daymark/base/hex.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "daymark/authority/health/expiries.h"
-#include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/orders/proposal_store.h"
 #include "daymark/order/charter/charter_revision.h"
 #include "daymark/order/draft.h"

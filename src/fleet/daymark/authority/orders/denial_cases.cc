@@ -6,7 +6,6 @@
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
-#include "daymark/base/text.h"
 #include "daymark/order/charter_arithmetic.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/signed_file_internal.h"

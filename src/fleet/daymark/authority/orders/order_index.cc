@@ -1,7 +1,6 @@
 #include "daymark/authority/orders/order_index.h"
 
 #include <algorithm>
-#include <array>
 #include <tuple>
 
 namespace daymark::authority {

@@ -1,7 +1,5 @@
 #include "daymark/authority/protocol/admission.h"
 
-#include <algorithm>
-
 #include "daymark/authority/protocol/errors.h"
 #include "daymark/cbor/errors.h"
 #include "daymark/cbor/items.h"

@@ -7,7 +7,6 @@
 #include "daymark/cbor/reader.h"
 #include "daymark/order/errors.h"
 #include "daymark/order/lawful_internal.h"
-#include "daymark/order/signed_file_internal.h"
 
 namespace daymark::authority {
 

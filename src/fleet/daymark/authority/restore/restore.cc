@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <functional>
 #include <limits>
-#include <map>
 #include <ranges>
 #include <set>
 #include <string>

@@ -8,7 +8,6 @@
 #include "daymark/authority/gpus/chip_directory.h"
 #include "daymark/authority/gpus/ranging_receipts.h"
 #include "daymark/authority/metering/summaries.h"
-#include "daymark/authority/orders/order_check.h"
 #include "daymark/authority/orders/order_streams.h"
 #include "daymark/authority/protocol/error_status.h"
 #include "daymark/authority/protocol/host_claim.h"

@@ -1,7 +1,6 @@
 #include "daymark/base/input/named_table.h"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 

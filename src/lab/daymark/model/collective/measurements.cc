@@ -1,10 +1,6 @@
 #include <algorithm>
 #include <array>
-#include <map>
-#include <optional>
 #include <utility>
-
-#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/input/named_table.h"

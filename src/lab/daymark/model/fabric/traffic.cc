@@ -1,7 +1,6 @@
 #include "daymark/model/fabric/traffic.h"
 
 #include <algorithm>
-#include <span>
 #include <vector>
 
 #include "daymark/model/fabric/flows.h"

@@ -1,7 +1,5 @@
 #include "daymark/model/fabric/wiring.h"
 
-#include <algorithm>
-#include <array>
 #include <string>
 
 #include "daymark/model/fabric/errors.h"

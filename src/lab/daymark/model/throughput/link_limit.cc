@@ -1,6 +1,5 @@
 #include "daymark/model/throughput/link_limit.h"
 
-#include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>

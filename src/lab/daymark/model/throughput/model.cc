@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <limits>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/input/named_table.h"

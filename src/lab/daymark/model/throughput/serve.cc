@@ -1,7 +1,6 @@
 #include "daymark/model/throughput/serve.h"
 
 #include <algorithm>
-#include <bit>
 #include <cmath>
 
 #include <fmt/format.h>

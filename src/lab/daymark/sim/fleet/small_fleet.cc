@@ -1,8 +1,6 @@
 #include "daymark/sim/fleet/small_fleet.h"
 
-#include <array>
 #include <cstdlib>
-#include <filesystem>
 #include <thread>
 
 #include <fmt/format.h>

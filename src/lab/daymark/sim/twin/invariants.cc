@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "daymark/ledger/path.h"
-
 namespace daymark::twin {
 
 namespace {

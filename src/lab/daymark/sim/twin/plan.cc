@@ -1,7 +1,5 @@
 #include "daymark/sim/twin/plan.h"
 
-#include <algorithm>
-
 #include "daymark/sim/twin/errors.h"
 
 namespace daymark::twin {

@@ -2,7 +2,6 @@
 #include <atomic>
 #include <map>
 #include <mutex>
-#include <numeric>
 #include <thread>
 
 #include "daymark/sim/twin/errors.h"

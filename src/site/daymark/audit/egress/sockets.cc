@@ -1,7 +1,6 @@
 #include "daymark/audit/egress/sockets.h"
 
 #include <algorithm>
-#include <array>
 #include <cerrno>
 #include <cstring>
 #include <optional>

@@ -1,6 +1,5 @@
 #include "daymark/audit/serving/local_servers.h"
 
-#include <algorithm>
 #include <filesystem>
 
 #include <fmt/format.h>

@@ -1,7 +1,5 @@
 #include "daymark/audit/serving/server_client.h"
 
-#include <fmt/format.h>
-
 #include "daymark/audit/serving/errors.h"
 #include "daymark/base/json.h"
 #include "daymark/base/text.h"

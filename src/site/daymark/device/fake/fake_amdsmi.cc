@@ -9,7 +9,6 @@
 //                           ROCm 6.3 without access to its render node: calls succeed, but the
 //                           PCI address is 0 and the UUID is a different one
 #include <algorithm>
-#include <cstring>
 
 #include <fcntl.h>
 #include <unistd.h>

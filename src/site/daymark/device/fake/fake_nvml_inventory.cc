@@ -1,7 +1,6 @@
 // A libnvidia-ml.so.1 without a GPU: what it is made of, linked to and signs.
 #include <algorithm>
 #include <map>
-#include <span>
 
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"

@@ -1,6 +1,5 @@
 #include "daymark/gate/cluster/quota_server.h"
 
-#include <filesystem>
 #include <optional>
 #include <thread>
 

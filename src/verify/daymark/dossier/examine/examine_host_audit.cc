@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include "daymark/base/json.h"
-#include "daymark/base/time.h"
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"

@@ -1,8 +1,6 @@
 // Examines GPU reports, using the chains, reference values and OCSP responses in the evidence.
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "daymark/base/time.h"
 #include "daymark/dossier/context_internal.h"
 #include "daymark/dossier/errors.h"

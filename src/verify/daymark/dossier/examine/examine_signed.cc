@@ -1,6 +1,5 @@
 // Examines signed evidence from TPMs, hosts, tokens and governors. No GPU signed it for this
 // dossier, so it counts as reported at best.
-#include <algorithm>
 
 #include <fmt/format.h>
 

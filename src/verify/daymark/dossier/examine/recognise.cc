@@ -3,12 +3,10 @@
 
 #include "daymark/base/input/table_reader.h"
 #include "daymark/base/json.h"
-#include "daymark/crypto/key_file.h"
 #include "daymark/dossier/answers.h"
 #include "daymark/dossier/exhibit.h"
 #include "daymark/egress/record.h"
 #include "daymark/evidence/evidence_text_internal.h"
-#include "daymark/evidence/tokens/cose_key.h"
 #include "daymark/evidence/tpm/tpm_explain.h"
 #include "daymark/evidence/verify.h"
 #include "daymark/inventory/firmware/measurement_list.h"

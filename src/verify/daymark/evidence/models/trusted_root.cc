@@ -1,6 +1,5 @@
 #include "daymark/evidence/models/trusted_root.h"
 
-#include "daymark/base/encode.h"
 #include "daymark/base/json.h"
 #include "daymark/evidence/errors.h"
 #include "daymark/evidence/models/model_material_internal.h"

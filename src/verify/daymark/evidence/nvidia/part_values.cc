@@ -1,4 +1,3 @@
-#include <algorithm>
 
 #include "daymark/cbor/items.h"
 #include "daymark/evidence/errors.h"

@@ -1,7 +1,5 @@
 #include "daymark/evidence/tokens/jwt.h"
 
-#include <array>
-
 #include "daymark/base/json.h"
 #include "daymark/base/text.h"
 #include "daymark/evidence/errors.h"

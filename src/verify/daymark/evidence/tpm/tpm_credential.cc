@@ -1,7 +1,5 @@
 #include "daymark/evidence/tpm/tpm_credential.h"
 
-#include <limits>
-
 #include <openssl/rsa.h>
 
 #include "daymark/crypto/ports.h"

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include <fmt/format.h>
-
 #include "daymark/base/errors.h"
 #include "daymark/inventory/census/board_return.h"
 #include "daymark/inventory/census/phrases_internal.h"

@@ -2,7 +2,6 @@
 
 #include <array>
 
-#include "daymark/base/encode.h"
 #include "daymark/base/input/encoding.h"
 #include "daymark/base/json.h"
 #include "daymark/base/text.h"

@@ -1,7 +1,6 @@
 // Reads the nodes in the output of `kubectl get nodes -o json`, and counts their physical
 // accelerators.
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 

@@ -4,7 +4,6 @@
 #include "daymark/inventory/list/model_kind.h"
 
 #include <algorithm>
-#include <array>
 #include <charconv>
 #include <memory>
 #include <set>

@@ -3,7 +3,6 @@
 #include <limits>
 
 #include "daymark/cbor/items.h"
-#include "daymark/inventory/stocktake/challenge.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/file_format_internal.h"
 

@@ -1,4 +1,3 @@
-#include <algorithm>
 
 #include "daymark/base/text.h"
 #include "daymark/inventory/stocktake/errors.h"

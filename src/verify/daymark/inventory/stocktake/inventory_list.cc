@@ -7,7 +7,6 @@
 
 #include <fmt/format.h>
 
-#include "daymark/base/errors.h"
 #include "daymark/inventory/list/errors.h"
 #include "daymark/inventory/list/list_input.h"
 #include "daymark/inventory/stocktake/errors.h"

@@ -1,6 +1,5 @@
 #include "daymark/inventory/stocktake/record.h"
 
-#include <algorithm>
 #include <cerrno>
 #include <filesystem>
 #include <limits>

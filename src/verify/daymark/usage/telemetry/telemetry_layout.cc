@@ -1,7 +1,6 @@
 // Splits the lines of the plain-text tables that GPU tools print, and decides whether a line is a
 // header and how the rows below it are arranged.
 #include <algorithm>
-#include <array>
 #include <sstream>
 #include <utility>
 

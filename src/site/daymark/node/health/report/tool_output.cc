@@ -11,7 +11,6 @@
 #include "daymark/base/input/cell_words.h"
 #include "daymark/base/input/table_reader.h"
 #include "daymark/base/json.h"
-#include "daymark/base/text.h"
 #include "daymark/device/matching.h"
 #include "daymark/usage/telemetry/telemetry_values_internal.h"
 

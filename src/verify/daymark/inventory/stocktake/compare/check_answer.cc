@@ -3,7 +3,6 @@
 
 #include "daymark/evidence/ascend/verify_quote.h"
 #include "daymark/evidence/basis.h"
-#include "daymark/evidence/errors.h"
 #include "daymark/evidence/nvidia/erot.h"
 #include "daymark/evidence/tpm/ek_certificate.h"
 #include "daymark/inventory/stocktake/cloud_answers.h"
