@@ -11,8 +11,12 @@
 #include "daymark/base/hex.h"
 #include "daymark/base/path_exists.h"
 #include "daymark/base/text.h"
+#include "daymark/crypto/key_file.h"
 #include "daymark/dossier/errors.h"
+#include "daymark/evidence/pki/pem.h"
 #include "daymark/evidence/question.h"
+#include "daymark/evidence/tokens/cose_key.h"
+#include "daymark/evidence/tpm/tpm_key.h"
 #include "daymark/geo/borders.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/locate/errors.h"
@@ -73,6 +77,19 @@ Outcome<std::string> name_in_evidence(const std::string& option, const std::stri
 /// True for a name such as "h20-buyers", and false for a path.
 bool is_built_in_form(const std::string& name) {
   return !name.contains('/') && !name.ends_with(".json");
+}
+
+bool has_secret(ByteView content) {
+  return recognise(content) == FileKind::secret_key ||
+         text_of(content).contains("PRIVATE KEY-----");
+}
+
+/// Trusted files are copied for the recipient, so any other file must be refused.
+bool is_public_key(ByteView content) {
+  const std::string_view text = text_of(content);
+  return !has_secret(content) &&
+         (crypto::parse_public_keys(text) || evidence::TpmKey::parse(content) ||
+          evidence::VerifyingKey::from_text(text) || evidence::parse_pem_authorities(text));
 }
 
 }  // namespace
@@ -142,6 +159,7 @@ Outcome<void> add_trust(const std::string& text, const std::string& evidence, Tr
     auto content = read_file(text, key_most);
     if (!content) return refuse(errc::dossier_trust, "--trust", text);
     if (add_digest(text_of(*content))) return {};
+    if (!is_public_key(*content)) return refuse(errc::dossier_trust, "--trust", text);
     DAYMARK_TRY(std::string name, name_in_evidence("--trust", text, evidence));
     out.keys.push_back({std::move(name), *std::move(content)});
   }
@@ -155,6 +173,7 @@ Outcome<std::optional<TrustedKey>> read_option_file(const std::string& option,
   if (path.empty()) return std::nullopt;
   TrustedKey out;
   DAYMARK_TRY(out.content, read_file(path, size_max));
+  if (has_secret(out.content)) return refuse(errc::dossier_secret, option, path);
   DAYMARK_TRY(out.file, name_in_evidence(option, path, evidence));
   return out;
 }

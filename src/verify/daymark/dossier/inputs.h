@@ -31,7 +31,7 @@ namespace daymark::dossier {
                                       Trust& out);
 
 /// Reads one of the OptionFiles unless `path` is empty, and names it as add_trust() names a key.
-/// Errors: errc::usage_wrong, and those of read_file().
+/// Errors: errc::dossier_secret, errc::usage_wrong, and those of read_file().
 [[nodiscard]] Outcome<std::optional<TrustedKey>> read_option_file(const std::string& option,
                                                                   const std::string& path,
                                                                   const std::string& evidence);

@@ -4,7 +4,9 @@
 
 #include <gtest/gtest.h>
 
+#include "daymark/crypto/key_file.h"
 #include "daymark/crypto/ports.h"
+#include "daymark/crypto/random.h"
 #include "daymark/dossier/dossier_testing.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/evidence_directory.h"
@@ -65,9 +67,10 @@ TEST(DossierInputs, ParsesACircleOrACountry) {
 }
 
 TEST_F(DossierFiles, TrustedKeysAreNamedAsInTheEvidence) {
+  const std::string key = crypto::print_public_keys({"beacon", {}, {}});
   Trust trust;
   for (const std::string& text :
-       {std::string(64, 'a'), std::string(32, 'b'), put("in/keys/a.pub", "a"), put("b.pub", "b")})
+       {std::string(64, 'a'), std::string(32, 'b'), put("in/keys/a.pub", key), put("b.pub", key)})
     ASSERT_TRUE(add_trust(text, path("in"), trust)) << text;
   EXPECT_EQ(trust.charters.size(), 1U);
   EXPECT_EQ(trust.chips.size(), 1U);
@@ -76,6 +79,23 @@ TEST_F(DossierFiles, TrustedKeysAreNamedAsInTheEvidence) {
   put("in/b.pub", "another file");
   EXPECT_EQ(add_trust(path("b.pub"), path("in"), trust).error().error.code, errc::usage_wrong);
   EXPECT_EQ(add_trust(path("none"), path("in"), trust).error().error.code, errc::dossier_trust);
+}
+
+TEST_F(DossierFiles, OnlyPublicKeysAreTrustedAndCopiedForTheRecipient) {
+  crypto::SystemRandom random;
+  ASSERT_TRUE(crypto::write_keys(crypto::generate_keys("north", random), path("")));
+  const std::string long_pem =
+      put("both.pem", "-----BEGIN CERTIFICATE-----\n" + std::string(5000, 'A') +
+                          "\n-----END CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\n");
+  Trust trust;
+  for (const std::string& file : {path("north.key"), long_pem, put("gpus.csv", "Serial\n1\n")})
+    EXPECT_EQ(add_trust(file, path("in"), trust).error().error.code, errc::dossier_trust) << file;
+  EXPECT_TRUE(trust.keys.empty());
+  EXPECT_TRUE(add_trust(path("north.pub"), path("in"), trust));
+  for (const std::string& file : {path("north.key"), long_pem}) {
+    EXPECT_EQ(read_option_file("--simulation-root", file, path("in")).error().error.code,
+              errc::dossier_secret);
+  }
 }
 
 TEST(DossierSerials, EveryRowNeedsASerial) {
