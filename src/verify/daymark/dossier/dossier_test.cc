@@ -137,6 +137,18 @@ TEST_F(BundleInDossier, ProvesUnderATrustedCharterAlone) {
   EXPECT_EQ(state_in(trusted, Proof::genuine), State::missing) << "nothing binds the report inside";
 }
 
+TEST_F(BundleInDossier, NotesEachTrustedValueThatHadNoEffect) {
+  const auto text = [&] { return to_text(dossier_of(files_, options_), Language::english); };
+  EXPECT_FALSE(text().contains("had no effect"));
+  options_.trust.charters.emplace_back();
+  options_.trust.chips.emplace_back();
+  options_.trust.keys.push_back({"other.pub", {}});
+  for (const std::string& value :
+       {to_hex(Digest{}), to_hex(ChipId{}.view()), std::string("other.pub")})
+    EXPECT_TRUE(text().contains("--trust " + value + " had no effect")) << value;
+  EXPECT_FALSE(text().contains(to_hex(testing::example_charter()) + " had no effect"));
+}
+
 TEST_F(BundleInDossier, ChecksTheDeclaredLocation) {
   EXPECT_EQ(state_in(dossier_of(files_, options_), Proof::place), State::missing);
   declare(1.35, 103.82, 5000);

@@ -1,13 +1,16 @@
 #include "daymark/dossier/summary.h"
 
 #include <algorithm>
+#include <ranges>
 #include <set>
 #include <span>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "daymark/base/hex.h"
 #include "daymark/base/phrase.h"
+#include "daymark/base/text.h"
 #include "daymark/base/time.h"
 #include "daymark/dossier/errors.h"
 #include "daymark/dossier/phrases_internal.h"
@@ -35,6 +38,26 @@ Translated enrolment_in_words(const Dossier& dossier) {
       return phrase::not_governed_text.format_all(one.reason.text);
   }
   return phrase::no_charter_text;
+}
+
+/// A value of --trust was used if the command that verifies some file repeats it.
+std::set<std::string> unused_trust_of(const Dossier& dossier) {
+  std::set<std::string> out;
+  for (const Digest& digest : dossier.trust.charters)
+    out.insert(to_hex(digest));
+  for (const ChipId& chip : dossier.trust.chips)
+    out.insert(to_hex(chip.view()));
+  for (const TrustedKey& key : dossier.trust.keys)
+    out.insert(key.file);
+  for (const Exhibit& exhibit : dossier.exhibits) {
+    for (const std::string& file : exhibit.beside)
+      out.erase(file);
+    for (const auto word : std::views::split(exhibit.command, ' ')) {
+      for (const auto value : std::views::split(word, ','))
+        out.erase(std::string(value.begin(), value.end()));
+    }
+  }
+  return out;
 }
 
 }  // namespace
@@ -185,6 +208,8 @@ std::vector<Translated> notes_of(const Dossier& dossier) {
     for (const Translated& note : exhibit.notes)
       if (std::ranges::count(out, note) == 0) out.push_back(note);
   }
+  for (const std::string& value : unused_trust_of(dossier))
+    out.push_back(phrase::unused_trust_note.format_all(sanitise(value)));
   return out;
 }
 

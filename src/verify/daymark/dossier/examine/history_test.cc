@@ -41,13 +41,13 @@ class DossierHistory : public ::testing::Test {
     take.challenge.from = noon + hours(hour) + auditor_clock_error_;
     take.challenge.until = take.challenge.from + minutes(5);
     take.challenge.beacons = {singapore_.entry, chengdu_.entry};
-    if (!listed_site_.empty()) {
+    if (!listed_site_.empty() && names_site_) {
       take.challenge.halls = {{"east", singapore_.entry.place, 500},
                               {"west", chengdu_.entry.place, 500}};
     }
     take.options.before = before;
     take.answer({"n1",
-                 listed_site_,
+                 names_site_ ? listed_site_ : "",
                  {{serial, true, key}},
                  nullptr,
                  {{&beacon, noon + hours(hour), 0.02}}});
@@ -96,6 +96,7 @@ class DossierHistory : public ::testing::Test {
   FolderInMemory files_;
   ExamineOptions options_;
   std::string listed_site_;
+  bool names_site_ = true;
   Millis auditor_clock_error_{};
 };
 
@@ -107,6 +108,16 @@ TEST_F(DossierHistory, AReplacedCardIsOneDifference) {
   EXPECT_EQ(made().differences.size(), 1);
   EXPECT_EQ(title_of(second, stocktake::GpuStatus::moved, Language::english),
             "Replaced or relabelled");
+}
+
+TEST_F(DossierHistory, NotesAListedSiteThatWasNotChecked) {
+  listed_site_ = "east";
+  for (const bool names_site : {true, false}) {
+    names_site_ = names_site;
+    add_record(0, "A1", "key", singapore_);
+    EXPECT_NE(to_text(made(), Language::english).contains("The listed site was not checked"),
+              names_site);
+  }
 }
 
 TEST_F(DossierHistory, ADamagedMeasurementIsInvalidEvidence) {

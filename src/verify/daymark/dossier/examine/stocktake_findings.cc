@@ -109,6 +109,9 @@ std::vector<Translated> notes_on(const StocktakeResult& judgement, const std::st
   for (std::size_t language = 0; language < std::tuple_size_v<Translated>; ++language) {
     constexpr std::size_t hosts_shown_max = 8;
     auto notes = stocktake::signer_notes(judgement, static_cast<Language>(language));
+    for (const std::string& text :
+         stocktake::caveats_of(judgement, static_cast<Language>(language)))
+      notes.push_back(sanitise(file) + ": " + text);
     const auto hosts = stocktake::compute_sentences(judgement, static_cast<Language>(language));
     for (std::size_t i = 0; i < std::min(hosts.size(), hosts_shown_max + 1); ++i)
       notes.push_back(i < hosts_shown_max ? hosts[i] : "…");
