@@ -239,7 +239,7 @@ test('offline: an auditor can trust the challenge of an image audit', () =>
     const [fingerprint] = /[0-9a-f]{64}/.exec(await warning.innerText()) ?? assert.fail();
     await page.getByLabel('Fingerprints').fill(fingerprint);
     await page.getByLabel('Fingerprints').blur();
-    await sees(page, 'challenge that you trust proves the date');
+    await sees(page, 'is proved by a beacon or challenge that you trust');
     assert.equal(await warning.count(), 0);
     assert.match(await page.locator('.audit-counts').innerText(), /^8 reported by the audit image/);
   }));

@@ -143,7 +143,7 @@ void add_gpu_sources(CLI::App& command, LocateOptions& options) {
           ->excludes(chip, all, charter, bundle);
   add_repeatable(command, "--trust", options.trust,
                  "For --bundle, the fingerprint of the charter that you trust. For --record, the "
-                 "public key file of a beacon, which can be repeated");
+                 "public key file of a beacon or the SHA-256 of your challenge; can be repeated");
   add_simulation_root_option(command, options.simulation_root)->needs(records);
   CLI::Option* results = command
                              .add_option("--results", options.results,

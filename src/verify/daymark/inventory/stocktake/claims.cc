@@ -123,10 +123,11 @@ void prove_dates(const ReaderChoices& reader, StocktakeResult& result) {
     const auto is_first = [&](const RoundTrip& trip) { return trip.time - one.time < minutes(10); };
     return one.timing && std::ranges::any_of(trusted_round_trips(*one.timing, reader), is_first);
   };
-  const bool trusts_challenges =
-      std::ranges::all_of(result.challenges, [&](const ChallengeSummary& one) {
-        return !one.is_scheduled && std::ranges::count(reader.challenges, one.digest) > 0;
-      });
+  bool trusts_challenges = true;
+  for (ChallengeSummary& one : result.challenges) {
+    one.is_trusted = std::ranges::count(reader.challenges, one.digest) > 0;
+    trusts_challenges = trusts_challenges && one.is_trusted && !one.is_scheduled;
+  }
   // A missing GPU takes its date from the other answers.
   const bool has_date = trusts_challenges || std::ranges::any_of(result.accelerators, is_timed);
   for (GpuResult& one : result.accelerators) {

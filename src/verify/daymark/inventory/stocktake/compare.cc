@@ -269,6 +269,8 @@ StocktakeResult InventoryComparison::finish() && {
       state.context.challenges, state.before, state.checked_answers);
   internal::compare_with_list(std::move(state.checked_answers), with, state.out);
   if (state.reader != nullptr) apply_reader_choices(*state.reader, state.out);
+  state.out.is_order_unclear = state.before != nullptr && !state.before->challenges.empty() &&
+                               start_of(*state.before) >= start_of(state.out);
   if (image) {
     internal::mark_absent_gpus(*image, state.out);
     internal::conclude_machines(state.out, *image);

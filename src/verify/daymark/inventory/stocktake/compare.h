@@ -150,6 +150,7 @@ struct ChallengeSummary {
   bool checks_place = false;  ///< True if there are beacons and every site has a radius.
   std::vector<ListeningBeacon> beacon_list = {};  // NOLINT(readability-redundant-member-init)
   bool is_scheduled = false;                      ///< True if it was made before its window opened.
+  bool is_trusted = false;                        ///< True if the reader named it with --trust.
 };
 
 struct StocktakeResult {
@@ -173,6 +174,8 @@ struct StocktakeResult {
   std::vector<std::string> mappings = {};  ///< ExpectedList::mapping of each list that has one.
   std::vector<std::shared_ptr<const CloudAnswer>> cloud_answers = {};  ///< Sorted by file.
   std::shared_ptr<const ImageAudit> image = nullptr;  ///< Set if a challenge demands the image.
+  bool is_order_unclear = false;  ///< True if the previous result did not begin before this one.
+  std::vector<std::string> unused_trust = {};  ///< Values of --trust that match nothing here.
 };
 
 [[nodiscard]] std::size_t count_of(const StocktakeResult& result, GpuStatus status);

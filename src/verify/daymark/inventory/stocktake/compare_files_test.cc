@@ -6,7 +6,9 @@
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"
 #include "daymark/base/hex.h"
+#include "daymark/crypto/key_file.h"
 #include "daymark/inventory/stocktake/errors.h"
+#include "daymark/inventory/stocktake/result_messages.h"
 #include "daymark/inventory/stocktake/result_print.h"
 #include "daymark/inventory/stocktake/stocktake_testing.h"
 #include "daymark/tlog/log_testing.h"
@@ -39,6 +41,10 @@ class CompareFiles : public ::testing::Test {
 
   [[nodiscard]] Outcome<StocktakeResult> compare() const {
     return compare_files(options, testing::noon + hours(24));
+  }
+
+  [[nodiscard]] std::string summary() const {
+    return summary_of(compare().value(), Language::english);
   }
 
   tlog::testing::TemporaryFolder directory;
@@ -98,6 +104,39 @@ TEST_F(CompareFiles, RefusesALaterResultAsThePreviousOne) {
     EXPECT_EQ(result ? Errc{} : result.error().error.code,
               shift == hours(1) ? errc::stocktake_before_later : Errc{});
   }
+}
+
+TEST_F(CompareFiles, SaysIfThePreviousResultDidNotBeginEarlier) {
+  options.before = path("other.json");
+  for (const int shift : {-1, 0, 1}) {
+    testing::Stocktake other({"A1"});
+    other.challenge.from = other.challenge.from + minutes(shift);
+    ASSERT_TRUE(write_text(options.before, to_json(other.judge())));
+    EXPECT_EQ(summary().contains("moves may be missing or reversed"), shift >= 0) << shift;
+  }
+}
+
+TEST_F(CompareFiles, NamesTheChallengeThatIsNotTrusted) {
+  testing::Stocktake other({"B1"}, "autumn");
+  other.challenge.expected = hash_serials(other.list);
+  ASSERT_TRUE(write_file(path("other.challenge"), print_challenge(other.challenge)));
+  ASSERT_TRUE(write_file(path("other.list"), print_expected(other.list)));
+  options.files.push_back(path("other.challenge"));
+  EXPECT_FALSE(summary().contains("--trust"));
+  options.trust = {to_hex(stocktake.digest())};
+  EXPECT_THAT(summary(), ::testing::HasSubstr("The date is only reported. You did not name the "
+                                              "challenge " +
+                                              to_hex(other.digest()).substr(0, 8)));
+  options.trust.push_back(to_hex(other.digest()));
+  EXPECT_THAT(summary(), ::testing::HasSubstr("The date of the answers is proved"));
+}
+
+TEST_F(CompareFiles, NamesTheTrustedValuesThatMatchNothing) {
+  ASSERT_TRUE(write_text(path("other.pub"), crypto::print_public_keys({"other", {}, {}})));
+  options.trust = {to_hex(Digest{}), to_hex(stocktake.digest()), path("other.pub")};
+  EXPECT_THAT(compare().value().unused_trust,
+              ::testing::ElementsAre(to_hex(Digest{}), path("other.pub")));
+  EXPECT_THAT(summary(), ::testing::HasSubstr("other.pub is neither a challenge nor a beacon"));
 }
 
 TEST_F(CompareFiles, RefusesAStocktakeWhoseChallengeIsNotAmongTheTrustedOnes) {

@@ -61,6 +61,12 @@ bool has_any_challenge(const StocktakeInput& input, std::span<const Digest> dige
          input.challenges.end();
 }
 
+bool has_beacon(const StocktakeInput& input, const crypto::PublicKey& key) {
+  return std::ranges::any_of(input.challenges, [&](const LoadedChallenge& one) {
+    return std::ranges::count(one.challenge.beacons, key, &ListeningBeacon::key) > 0;
+  });
+}
+
 class FileComparison {
  public:
   FileComparison(const CompareFilesOptions& options, const FileReader& read,
@@ -74,20 +80,25 @@ class FileComparison {
       DAYMARK_TRY(input.head.before, previous_result_json());
     }
     DAYMARK_CHECK(check_root(input.head, options_.files.front()));
-    DAYMARK_TRY(const ReaderChoices reader, reader_choices(now));
+    std::vector<std::string> unused;
+    DAYMARK_TRY(const ReaderChoices reader, reader_choices(input, now, unused));
     if (!reader.challenges.empty() && !has_any_challenge(input, reader.challenges))
       return refuse(errc::stocktake_trust_other, options_.files.front());
-    return compare(input, &reader);
+    DAYMARK_TRY(StocktakeResult out, compare(input, &reader));
+    out.unused_trust = std::move(unused);
+    return out;
   }
 
  private:
-  [[nodiscard]] Outcome<ReaderChoices> reader_choices(UnixMillis now) const {
+  [[nodiscard]] Outcome<ReaderChoices> reader_choices(const StocktakeInput& input, UnixMillis now,
+                                                      std::vector<std::string>& unused) const {
     constexpr std::size_t key_file_max = 64UL << 10;
     ReaderChoices out = options_.reader;
     out.query.now = std::max(now, options_.as_of.value_or(now));
     for (const std::string& text : options_.trust) {
       if (const auto challenge = from_hex_fixed<sizeof(Digest)>(text)) {
         out.challenges.push_back(*challenge);
+        if (!has_any_challenge(input, {&*challenge, 1})) unused.push_back(text);
         continue;
       }
       const auto content = read_(text, key_file_max);
@@ -95,6 +106,7 @@ class FileComparison {
       const auto keys = crypto::parse_public_keys(text_of(*content));
       if (!keys) return refuse(errc::stocktake_trust, text);
       out.beacons.push_back(keys->sign);
+      if (!has_beacon(input, keys->sign)) unused.push_back(text);
     }
     return out;
   }

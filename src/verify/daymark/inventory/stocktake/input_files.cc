@@ -11,7 +11,6 @@
 #include "daymark/inventory/stocktake/cloud_answers.h"
 #include "daymark/inventory/stocktake/compare_input.h"
 #include "daymark/inventory/stocktake/compute_result.h"
-#include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/new_stocktake.h"
 
 namespace daymark::stocktake {
@@ -119,7 +118,7 @@ Outcome<void> check_sorted(const SortedFiles& sorted) {
 
   if (!sorted.records.empty() && (sorted.records.size() > 1 || others > 0)) {
     return refuse(errc::usage_wrong, sorted.records.front(),
-                  "A record already contains the challenge and answers. Give it as the only file.");
+                  "A record must be the only file. Give an earlier record with --before.");
   }
   if (!sorted.records.empty()) return {};
   if (sorted.challenges.empty()) {

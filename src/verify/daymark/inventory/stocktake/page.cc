@@ -1,7 +1,6 @@
 #include "daymark/inventory/stocktake/page.h"
 
 #include <algorithm>
-#include <span>
 
 #include <fmt/format.h>
 
@@ -155,7 +154,7 @@ class PageWriter {
  private:
   [[nodiscard]] std::string say(const Phrase& text) const { return text.format(language_); }
 
-  [[nodiscard]] std::string colon() const { return say(phrase::colon_text); }
+  [[nodiscard]] std::string colon() const { return say(phrase::colon); }
 
   [[nodiscard]] std::string heading(const Phrase& text) const {
     return report::heading_html(say(text));

@@ -4,6 +4,7 @@
 #include <set>
 #include <tuple>
 
+#include "daymark/base/hex.h"
 #include "daymark/inventory/stocktake/compare/answer_timing.h"
 #include "daymark/inventory/stocktake/errors.h"
 #include "daymark/inventory/stocktake/phrases_internal.h"
@@ -176,7 +177,14 @@ std::string place_and_date_summary(const StocktakeResult& result, Language langu
   if (std::ranges::none_of(result.accelerators, is_shown)) return out;
   if (std::ranges::none_of(result.accelerators, is_undated))
     return out + phrase::date_proved_text.format(language);
-  return has_beacons ? out + phrase::date_reported_text.format(language) : out;
+  const bool has_trust = std::ranges::any_of(all, &ChallengeSummary::is_trusted);
+  if (has_beacons || has_trust) out += phrase::date_reported_text.format(language);
+  for (const ChallengeSummary& one : all) {
+    if (!has_trust || (one.is_trusted && !one.is_scheduled)) continue;
+    const Phrase& cause = one.is_trusted ? phrase::early_challenge : phrase::untrusted_challenge;
+    out += cause.format(language, to_hex(one.digest).substr(0, 8) + "…");
+  }
+  return out;
 }
 
 }  // namespace daymark::stocktake::internal

@@ -134,6 +134,9 @@ std::string summary_of(const StocktakeResult& result, Language language) {
   add(phrase::conflicts_text,
       [](const GpuResult& one) { return one.is_extra && basis_of(one).is_adverse(); });
   add(phrase::moves_text, [](const GpuResult& one) { return !one.moved_from.empty(); });
+  if (result.is_order_unclear) out += phrase::unclear_order_text.format(language);
+  for (const std::string& value : result.unused_trust)
+    out += phrase::unused_trust_text.format(language, sanitise(value));
   const auto passed =
       std::ranges::count_if(result.compute, [](const auto& one) { return one->chips_shown > 0; });
   if (passed > 0) out += phrase::compute_summary.format(language, passed);
