@@ -139,6 +139,17 @@ TEST_F(CompareFiles, NamesTheTrustedValuesThatMatchNothing) {
   EXPECT_THAT(summary(), ::testing::HasSubstr("other.pub is neither a challenge nor a beacon"));
 }
 
+TEST_F(CompareFiles, KeepsPrivateKeysOutOfTheRecord) {
+  options.record = path("site.record");
+  options.tpm_authorities = path("makers.pem");
+  const std::string certificate(testing::maker().root());
+  ASSERT_TRUE(write_text(options.tpm_authorities, certificate + "-----BEGIN PRIVATE KEY-----\n"));
+  EXPECT_THAT(compare().error().detail, ::testing::HasSubstr("contains a private key"));
+  EXPECT_FALSE(read_file(options.record));
+  ASSERT_TRUE(write_text(options.tpm_authorities, certificate));
+  EXPECT_TRUE(compare());
+}
+
 TEST_F(CompareFiles, RefusesAStocktakeWhoseChallengeIsNotAmongTheTrustedOnes) {
   options.trust = {to_hex(Digest{})};
   const auto result = compare();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <memory>
 
+#include "daymark/base/errors.h"
 #include "daymark/base/hex.h"
 #include "daymark/crypto/key_file.h"
 #include "daymark/evidence/ascend/verify_quote.h"
@@ -120,6 +121,10 @@ class FileComparison {
     if (const std::string& file = options_.tpm_authorities; !file.empty()) {
       DAYMARK_TRY(const std::vector<Byte> pem, read_(file, evidence::authorities_text_max));
       head.tpm_authorities = text_of(pem);
+      // The whole text goes into the record, which is shared.
+      if (head.tpm_authorities.contains("PRIVATE KEY-----"))
+        return refuse(errc::usage_wrong, file,
+                      "The file contains a private key. Give only certificates.");
       DAYMARK_CHECK(about(evidence::parse_pem_authorities(head.tpm_authorities), file));
     }
     return {};
