@@ -122,9 +122,10 @@ class FileComparison {
       DAYMARK_TRY(const std::vector<Byte> pem, read_(file, evidence::authorities_text_max));
       head.tpm_authorities = text_of(pem);
       // The whole text goes into the record, which is shared.
-      if (head.tpm_authorities.contains("PRIVATE KEY-----"))
+      if (head.tpm_authorities.contains("PRIVATE KEY-----")) {
         return refuse(errc::usage_wrong, file,
                       "The file contains a private key. Give only certificates.");
+      }
       DAYMARK_CHECK(about(evidence::parse_pem_authorities(head.tpm_authorities), file));
     }
     return {};
