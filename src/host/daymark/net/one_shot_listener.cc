@@ -2,6 +2,7 @@
 
 #include <array>
 #include <cerrno>
+#include <climits>
 
 #include <netinet/in.h>
 #include <netinet/tcp.h>
@@ -22,10 +23,12 @@ Outcome<OneShotListener> OneShotListener::listen(const Endpoint& address, bool a
   constexpr int on = 1;
   constexpr int patience_s = 10;
   internal::Address bound = internal::kernel_address(address);
+  // The kernel caps the backlog. SOMAXCONN is only 128 in the C library of release builds, and a
+  // full queue switches to SYN cookies, which bypass TCP_DEFER_ACCEPT.
   const bool is_listening =
       ::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) == 0 &&
       ::setsockopt(socket, IPPROTO_TCP, TCP_DEFER_ACCEPT, &patience_s, sizeof patience_s) == 0 &&
-      ::bind(socket, bound.get(), bound.size) == 0 && ::listen(socket, SOMAXCONN) == 0 &&
+      ::bind(socket, bound.get(), bound.size) == 0 && ::listen(socket, INT_MAX) == 0 &&
       ::getsockname(socket, bound.get(), &bound.size) == 0;
   if (!is_listening) {
     const Errc code = errno == EADDRINUSE ? errc::net_address_in_use : errc::net_not_listening;

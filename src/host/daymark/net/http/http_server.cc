@@ -1,6 +1,7 @@
 #include "daymark/net/http/http_server.h"
 
 #include <chrono>
+#include <climits>
 #include <optional>
 #include <utility>
 
@@ -173,7 +174,7 @@ Outcome<HttpServer> HttpServer::listen(const HttpServerOptions& options, HttpHan
   error = core->acceptor.open(endpoint.protocol(), error);
   if (!error) error = core->acceptor.set_option(asio::socket_base::reuse_address(true), error);
   if (!error) error = core->acceptor.bind(endpoint, error);
-  if (!error) error = core->acceptor.listen(asio::socket_base::max_listen_connections, error);
+  if (!error) error = core->acceptor.listen(INT_MAX, error);  // capped at net.core.somaxconn
   if (!error) core->bound = core->acceptor.local_endpoint(error);
   if (error == asio::error::address_in_use) return refuse(errc::net_address_in_use, subject);
   if (error) return refuse(errc::net_not_listening, subject, error.message());

@@ -1,5 +1,6 @@
 #include "daymark/gate/permits/start_barrier.h"
 
+#include <climits>
 #include <filesystem>
 
 #include <sys/stat.h>
@@ -20,7 +21,7 @@ Outcome<StartBarrier> StartBarrier::listen(const std::string& directory) {
   // bind gives the file the mode of the socket.
   const bool listens = ::fchmod(out.descriptor(), S_IRUSR | S_IWUSR) == 0 &&
                        ::bind(out.descriptor(), net::plain(address), sizeof address) == 0 &&
-                       ::listen(out.descriptor(), SOMAXCONN) == 0;
+                       ::listen(out.descriptor(), INT_MAX) == 0;  // capped by the kernel
   if (!listens) return refuse(errc::net_not_listening, path, net::os_error_text());
   return out;
 }
