@@ -25,7 +25,9 @@ class Result:
 
     def keep_if_failed(self, logs: Path) -> None:
         if self.failed:
-            print("logs:", shutil.copytree(logs, tempfile.mkdtemp(prefix=f"{self.name}-"), dirs_exist_ok=True))
+            # tests/with-tmpfs.sh removes TMPDIR when the tests end.
+            kept = tempfile.mkdtemp(prefix=f"{self.name}-", dir=os.environ.get("DISK_TMPDIR"))
+            print("logs:", shutil.copytree(logs, kept, dirs_exist_ok=True))
 
     def finish(self, *skips: str) -> int:
         """The exit status."""
