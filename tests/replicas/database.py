@@ -45,6 +45,10 @@ class Database:
         primaries = wait_for("a primary", lambda: [host for host in HOSTS if _patroni(host).ask("/primary").status == 200])
         return self._sql(primaries[0], "daymark", sql)
 
+    def wal_position(self) -> int:
+        """The primary's position in bytes."""
+        return int(self.query("select pg_current_wal_lsn() - '0/0'"))
+
     def start_patroni(self, host: int) -> None:
         owner = ["setpriv", "--reuid", "nobody", "--regid", "nogroup", "--clear-groups"]  # PostgreSQL refuses root
         self._processes.start(f"patroni{host}", [*inside(host), *owner, "patroni", self._home(host) / "settings"])

@@ -101,8 +101,12 @@ def fill_disk(target: Target) -> Iterator[None]:
 
 @contextmanager
 def slow_link(target: Target) -> Iterator[None]:
-    """Meanwhile all clients wait as long as the program's own do."""
-    stage = target.cluster.stage
+    """Meanwhile all clients wait as long as the program's own do.
+
+    It prints how much WAL was written. If the primary is behind the link, each megabyte delays commits by up to 8 s.
+    """
+    stage, database = target.cluster.stage, target.cluster.database
+    wal_before = database.wal_position()
     usual_s, stage.patience_s = stage.patience_s, 30
     link = network.SlowLink(target.leader.number, delay_s=0.05, rate="2mbit")
     yield
@@ -111,6 +115,7 @@ def slow_link(target: Target) -> Iterator[None]:
     if time.monotonic() - asked < 0.1:
         raise Failure("the link is not slow")
     link.remove()
+    print(f"{(database.wal_position() - wal_before) / 1e6:.1f} MB of WAL, ", end="")
     stage.patience_s = usual_s
 
 
