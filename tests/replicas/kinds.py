@@ -103,7 +103,7 @@ def fill_disk(target: Target) -> Iterator[None]:
 def slow_link(target: Target) -> Iterator[None]:
     """Meanwhile all clients wait as long as the program's own do.
 
-    It prints how much WAL was written. If the primary is behind the link, each megabyte delays commits by up to 8 s.
+    It prints how much WAL was written. If the primary is behind the link, each megabyte delays commits by 8 s or more.
     """
     stage, database = target.cluster.stage, target.cluster.database
     wal_before = database.wal_position()
