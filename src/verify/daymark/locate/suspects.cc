@@ -186,7 +186,7 @@ std::string to_text(const SuspectReport& report, const DelayMatrix& matrix) {
         "{} ({}, {}): {} contradictions; {:.3f} ms from {} ({}), declared {:.0f} km away, "
         "but the delay allows at most {:.0f} km",
         node.id, node.city, node.country, suspect.evidence.size(), worst.rtt_ms, nodes[other].id,
-        nodes[other].city, worst.apart_km, worst.reach_km);
+        nodes[other].city, worst.apart_km, std::ceil(worst.reach_km));
     table.add_row({std::string(doubt_name(suspect.doubt)), evidence});
     if (!suspect.allowed) continue;
     table.add_row(

@@ -1,6 +1,7 @@
 #include "daymark/audit/inspection/answer_report.h"
 
 #include <algorithm>
+#include <cmath>
 #include <ranges>
 
 #include <fmt/format.h>
@@ -116,7 +117,7 @@ std::string text_of_timing(const stocktake::Challenge& challenge, const BeaconTi
   const ranging::Receipt& said = timing.outcome->said;
   return phrase::beacon_line.format(
       language, timing.beacon, static_cast<double>(said.least_round_trip.value) / 1e6,
-      km_most(said.least_round_trip), to_rfc3339(said.time),
+      std::ceil(km_most(said.least_round_trip)), to_rfc3339(said.time),
       is_within(challenge, said.time) ? "" : phrase::outside_window.format(language));
 }
 

@@ -36,6 +36,13 @@ HostAnswer answer_with(Outcome<stocktake::TpmStatement> tpm) {
 const HostAnswer answer_by_tpm = answer_with(stocktake::TpmStatement{{1}, {1}, {1}, {}});
 const HostAnswer answer_without_tpm = answer_with(refuse(errc::inspection_no_tpm, "/dev/tpmrm0"));
 
+TEST(AnswerReport, RoundsTheLargestDistanceUp) {
+  HostAnswer answer = answer_with(stocktake::TpmStatement{{1}, {1}, {1}, {}});
+  answer.timings.front().outcome->said.least_round_trip = {9'000};  // 1.35 km
+  EXPECT_TRUE(to_text({question, answer, "node7.answer"}, Language::english)
+                  .contains("jurong: 0.009 ms, so at most 2 km away"));
+}
+
 TEST(AnswerReport, ExplainsEachGpusLevel) {
   const std::string text = to_text({question, answer_by_tpm, "node7.answer"}, Language::english);
   EXPECT_TRUE(text.starts_with("node7.answer: the answer of node7 in Hall A to “Spring”"));

@@ -1,6 +1,7 @@
 #include "daymark/audit/inspection/image_answer.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -119,9 +120,9 @@ class ImageAnswerer {
     auto out = time_statement(statement, request_.challenge.beacons, with_.random, with_.patience);
     for (const BeaconTiming& one : out) {
       const std::string result =
-          one.outcome
-              ? fmt::format("at most {:.0f} km away", km_most(one.outcome->said.least_round_trip))
-              : describe(one.outcome.error());
+          one.outcome ? fmt::format("at most {:.0f} km away",
+                                    std::ceil(km_most(one.outcome->said.least_round_trip)))
+                      : describe(one.outcome.error());
       with_.progress(sanitise(fmt::format("  {}: {}", one.beacon, result)));
     }
     return out;

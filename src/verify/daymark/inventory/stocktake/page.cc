@@ -1,6 +1,7 @@
 #include "daymark/inventory/stocktake/page.h"
 
 #include <algorithm>
+#include <cmath>
 
 #include <fmt/format.h>
 
@@ -273,7 +274,7 @@ class PageWriter {
           "<tr><td>{}</td><td>{}</td><td class=\"n\">{}</td><td>{}</td><td class=\"k\">{}</td>"
           "<td class=\"k\">{}</td><td>{}</td>",
           escape(one.hall), escape(one.host), one.accelerators, level_name(one.level),
-          one.km_most ? fmt::format("≤ {:.0f} km", *one.km_most) : "",
+          one.km_most ? fmt::format("≤ {:.0f} km", std::ceil(*one.km_most)) : "",
           one.time ? to_rfc3339(*one.time) : "", escape(one.file));
       // Show a reason only for rejected or repeated answers, or a problem with the TPM certificate.
       const bool has_reason = one.refused || one.reason.code == errc::stocktake_again ||

@@ -58,6 +58,11 @@ TEST_F(StocktakePlace, AWideRadiusDoesNotHideTheMeasuredRegion) {
   EXPECT_FALSE(passes(take.judge()));
 }
 
+TEST_F(StocktakePlace, TheLargestDistanceIsRoundedUp) {
+  answer({{&hanoi, noon, 30.002}});  // 4,497.2 km
+  EXPECT_EQ(testing::told(take.judge(), "A1"), "elsewhere stocktake_far: ≤ 4498 km");
+}
+
 TEST_F(StocktakePlace, AHostAbroadIsNotMerelySlow) {
   answer({{&hanoi, noon, 30}});
   EXPECT_EQ(testing::told(take.judge(), "A1"), "elsewhere stocktake_far: ≤ 4497 km");

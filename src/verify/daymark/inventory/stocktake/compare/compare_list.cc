@@ -1,5 +1,6 @@
 // Compares each reported GPU with the inventory list and the previous result, and sets its status.
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <set>
 #include <tuple>
@@ -81,7 +82,7 @@ class StatusClassifier {
       const Errc code = shown_.answer->far.code;
       say(GpuStatus::elsewhere, code,
           host_.km_most && code != errc::stocktake_outside
-              ? fmt::format("≤ {:.0f} km", *host_.km_most)
+              ? fmt::format("≤ {:.0f} km", std::ceil(*host_.km_most))
               : "");
     } else if (rows_.empty()) {
       say(GpuStatus::unexpected,
