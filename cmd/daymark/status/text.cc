@@ -47,6 +47,8 @@ std::optional<Phrase> next_event_format(governor::NextEvent event) {
 }
 
 std::string event_text(const node::UpcomingEvent& event, Language language) {
+  if (event.kind == governor::NextEvent::time_ages && event.left == Millis{})
+    return status_phrase::time_sync_needed.format(language);
   const std::optional<Phrase> format = next_event_format(event.kind);
   if (!format) return {};
   return format->format(language, localised_duration(language, event.left),
