@@ -32,6 +32,10 @@ namespace {
 constexpr unsigned port_step = 10;
 constexpr std::size_t file_name_size_max = 100;  // A join token is longer.
 
+bool has_services(const Settings& settings) {
+  return !settings.joined || !is_gpu_host(settings);
+}
+
 /// Uses --listen, or else the first free range of ports from 7100 upwards.
 Outcome<void> choose_ports(const SetupOptions& options, Settings& out) {
   if (!options.listen.empty()) {
@@ -73,7 +77,9 @@ Outcome<Settings> make_settings(const SetupOptions& options) {
   if (!options.join.empty()) {
     DAYMARK_TRY(out.joined, choose_duties(options));
   }
-  if (!out.joined || !is_gpu_host(out)) DAYMARK_CHECK(choose_addresses(options, out));
+  if (has_services(out)) DAYMARK_CHECK(choose_addresses(options, out));
+  if (!has_services(out) && !options.listen.empty())
+    write_log(LogLevel::warning, "up", "--listen has no effect on a GPU host that joins a fleet");
   if (!options.location.empty()) {
     DAYMARK_TRY(const geo::LatLon place, about(geo::LatLon::parse(options.location), "--location"));
     out.latitude = place.latitude();
@@ -159,7 +165,7 @@ bool are_first_parties(const std::string& parties, const order::Charter& first) 
 /// whose command line was not updated still starts. The first charter has it in its witness's URL.
 Outcome<void> check_listen(const Directory& directory, const SetupOptions& options,
                            const Settings& settings, const order::Charter& first) {
-  if (options.listen.empty()) return {};
+  if (options.listen.empty() || !has_services(settings)) return {};
   Settings asked;
   asked.joined = settings.joined;
   DAYMARK_CHECK(set_listen_address(options.listen, options.language, asked));

@@ -107,6 +107,15 @@ TEST_F(FirstStart, AcceptsTheFirstAddressAfterAMove) {
   EXPECT_EQ(open().value().address, "127.0.0.2");
 }
 
+TEST_F(FirstStart, AJoinedGpuHostRestartsWithAnyListenAddress) {
+  Settings settings = open().value();
+  settings.joined = JoinedFleet{NodeRole::host, "http://127.0.0.1:1", {}, {}};
+  ASSERT_TRUE(write_text(directory.settings(), print_settings(settings)));
+  options.listen = "127.0.0.1:31110";
+  const auto again = open();
+  EXPECT_TRUE(again) << describe(again.error());
+}
+
 TEST_F(FirstStart, MistypedTokenFileIsNotABadToken) {
   options.join = "/nonexistent/join.token";
   EXPECT_EQ(open().error().error.code, errc::file_not_opened);
