@@ -74,6 +74,8 @@ explains 'notice of a finding' notice.finding
 explains 'a public key' keys/maker.pub
 explains 'does not recognise sites.csv' sites.csv
 explains 'no file or subcommand named bundel. Did you mean .daymark verify bundle' bundel chip2.bundle
+cp sites.csv x.order
+json 2 '.error.text | contains("does not recognise") and (contains("Did you mean") | not)' verify x.order
 : >empty
 explains 'empty is empty' empty
 

@@ -10,6 +10,8 @@
 #include "common/output_guard.h"
 #include <fmt/format.h>
 
+#include "daymark/base/path_exists.h"
+
 namespace daymark::cli {
 
 namespace {
@@ -264,7 +266,8 @@ std::string meant_command(const CLI::App& app, const Words& typed) {
     if (word.starts_with('-')) break;
     const auto found =
         at->get_subcommands([&](const CLI::App* command) { return command->get_name() == word; });
-    if (found.empty()) return closest_command(*at, word);
+    const bool is_file = at->get_name() == "verify" && path_exists(word);
+    if (found.empty()) return is_file ? std::string() : closest_command(*at, word);
     at = found.front();
   }
   return {};

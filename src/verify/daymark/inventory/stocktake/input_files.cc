@@ -192,7 +192,7 @@ Outcome<StocktakeInput> open_stocktake(const std::vector<std::string>& files,
       out.challenges.front().challenge.image && files.size() > sorted.challenges.size();
   if (sorted.answers.empty() && !may_be_empty) {
     return refuse(errc::usage_wrong, "audit compare",
-                  std::string("No answer was given. Example: ") + judge_example);
+                  std::string("No answer was given or found. Example: ") + judge_example);
   }
   out.answers = sorted.answers.size();
   out.each_answer =
