@@ -1,6 +1,5 @@
 // daymark allocation: manages allocations, which count each job's GPUs against the cluster limit.
 #include <algorithm>
-#include <array>
 
 #include "common/arguments.h"
 #include "common/authority_access.h"

@@ -11,7 +11,6 @@
 #include "locate/fleet.h"
 #include "locate/options.h"
 #include "verify/options.h"
-#include <fmt/format.h>
 
 #include "daymark/base/errors.h"
 #include "daymark/base/file.h"

@@ -1,7 +1,6 @@
 #include "daymark/ledger/sum_tree.h"
 
 #include <bit>
-#include <limits>
 
 #include "daymark/base/errors.h"
 #include "daymark/crypto/ports.h"

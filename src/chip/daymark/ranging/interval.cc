@@ -1,7 +1,6 @@
 #include "daymark/ranging/interval.h"
 
 #include <algorithm>
-#include <limits>
 
 #include "daymark/ranging/errors.h"
 

@@ -1,7 +1,5 @@
 #include "daymark/governor/client.h"
 
-#include <array>
-
 #include "daymark/cbor/items.h"
 #include "daymark/governor/errors.h"
 #include "daymark/governor/fields_internal.h"

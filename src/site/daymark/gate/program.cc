@@ -1,9 +1,7 @@
 #include "daymark/gate/program.h"
 
-#include <array>
 #include <cstdlib>
 #include <filesystem>
-#include <memory>
 
 #include <fcntl.h>
 #include <unistd.h>

@@ -1,7 +1,6 @@
 #include "daymark/evidence/explain.h"
 
 #include <algorithm>
-#include <array>
 
 #include <fmt/format.h>
 

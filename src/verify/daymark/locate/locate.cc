@@ -1,7 +1,6 @@
 #include "daymark/locate/locate.h"
 
 #include <algorithm>
-#include <array>
 #include <numeric>
 #include <set>
 #include <tuple>

@@ -1,7 +1,6 @@
 #include "daymark/authority/licences/leaf_archive.h"
 
 #include <algorithm>
-#include <array>
 #include <atomic>
 #include <cerrno>
 #include <filesystem>

@@ -1,7 +1,6 @@
 #include "daymark/authority/orders/order_desk.h"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <map>
 #include <memory>

@@ -2,9 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <memory>
-
-#include <fmt/format.h>
 
 #include "daymark/authority/forecast/routes.h"
 #include "daymark/authority/gpus/chip_directory.h"

@@ -1,7 +1,6 @@
 #include "daymark/evidence/tpm/tpm_quote.h"
 
 #include <algorithm>
-#include <bit>
 
 #include <fmt/format.h>
 
