@@ -77,12 +77,11 @@ std::vector<UpcomingEvent> upcoming_events(const governor::Status& status) {
     out.push_back({licence_ends, end, end - status.clock.latest, {}});
   }
   const bool is_routine = status.next == time_ages && status.next_in >= days(1);
-  const bool is_restricted = status.standing == governor::Standing::suspended ||
-                             status.standing == governor::Standing::lapsed;
-  if (is_restricted && !status.clock.fresh)
+  if (status.next == sunset && !status.clock.fresh) {
     out.push_back({time_ages, {}, {}, {}});
-  else if (status.next != none && status.next != restriction_binds && !is_routine)
+  } else if (status.next != none && status.next != restriction_binds && !is_routine) {
     out.push_back({status.next, status.next_at, status.next_in, {}});
+  }
   std::ranges::stable_sort(out, {}, &UpcomingEvent::left);
   return out;
 }

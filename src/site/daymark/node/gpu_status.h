@@ -29,9 +29,8 @@ struct UpcomingEvent {
 };
 
 /// The governor's next event, the end of the licence and every announced order, earliest first.
-/// The routine need for a time sync is left out until less than a day remains. A suspended or
-/// lapsed GPU without a fresh time has no known end, so its next event is a time sync that is due
-/// now.
+/// The routine need for a time sync is left out until less than a day remains. Without a fresh
+/// time, other events may precede the charter's end, so a time sync that is due now replaces it.
 [[nodiscard]] std::vector<UpcomingEvent> upcoming_events(const governor::Status& status);
 
 struct OrderSummary {

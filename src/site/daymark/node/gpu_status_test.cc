@@ -93,23 +93,19 @@ TEST(GpuStatus, RoutineTimeSyncAndAmendmentsHideNeitherLicenceNorSuspension) {
   EXPECT_EQ(upcoming_events(status).at(2).left, days(3));
 }
 
-TEST(GpuStatus, ARestrictedGpuWithoutAFreshTimeWaitsForATimeSync) {
+TEST(GpuStatus, AGpuWithoutAFreshTimeWaitsForATimeSync) {
   using enum governor::NextEvent;
   governor::Status status;
   status.clock.earliest = UnixMillis{1'767'225'600'000};
   status.next = sunset;
   status.next_in = days(700);
-  for (const auto standing : {governor::Standing::suspended, governor::Standing::lapsed}) {
-    status.standing = standing;
-    ASSERT_EQ(kinds_of_events(status), std::vector{time_ages});
-    EXPECT_EQ(upcoming_events(status).front().left, Millis{});
-  }
-  status.standing = governor::Standing::observing;
-  EXPECT_EQ(kinds_of_events(status), std::vector{sunset});
   status.standing = governor::Standing::suspended;
+  ASSERT_EQ(kinds_of_events(status), std::vector{time_ages});
+  EXPECT_EQ(upcoming_events(status).front().left, Millis{});
+  status.standing = governor::Standing::observing;
+  EXPECT_EQ(kinds_of_events(status), std::vector{time_ages});
   status.clock.fresh = true;
-  status.next = suspension_ends;
-  EXPECT_EQ(kinds_of_events(status), std::vector{suspension_ends});
+  EXPECT_EQ(kinds_of_events(status), std::vector{sunset});
 }
 
 TEST(GpuHealthCheck, FailsForAMeteringFaultButNotForARelease) {
