@@ -52,10 +52,15 @@ bootstrap:
         wal_retrieve_retry_interval: 1s
         # A standby that stays offline must not fill the primary's disk.
         max_slot_wal_keep_size: 8GB
+        # The default is at most one WAL segment.
+        wal_buffers: 16MB
   initdb:
     - encoding: UTF8
     - locale: C
     - data-checksums
+    # A standby that reconnects receives the current WAL segment from its start, and commits wait for that. On a congested link,
+    # the default of 16 MB can stop commits for minutes. `patronictl edit-config` cannot change this size later.
+    - wal-segsize: "1"
 
 postgresql:
   use_unix_socket: true

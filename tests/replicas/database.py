@@ -45,10 +45,6 @@ class Database:
         primaries = wait_for("a primary", lambda: [host for host in HOSTS if _patroni(host).ask("/primary").status == 200])
         return self._sql(primaries[0], "daymark", sql)
 
-    def wal_position(self) -> int:
-        """The primary's position in bytes."""
-        return int(self.query("select pg_current_wal_lsn() - '0/0'"))
-
     def start_patroni(self, host: int) -> None:
         owner = ["setpriv", "--reuid", "nobody", "--regid", "nogroup", "--clear-groups"]  # PostgreSQL refuses root
         self._processes.start(f"patroni{host}", [*inside(host), *owner, "patroni", self._home(host) / "settings"])
@@ -62,13 +58,24 @@ class Database:
         """Makes the standbys lag by WAL that holds no commit, for long enough that Patroni records the primary's position."""
         for pid in self._sql(host, "postgres", "select pid from pg_stat_replication").split():
             os.kill(int(pid), signal.SIGSTOP)
-        position = int(self._sql(host, "postgres", *[SWITCH_WAL] * 2, "select pg_current_wal_lsn() - '0/0'").split()[-1])
+        position = int(self._sql(host, "postgres", *[SWITCH_WAL] * 3, "select pg_current_wal_lsn() - '0/0'").split()[-1])
 
         def recorded() -> int:
             status = Server(address(host), 2379).ask("/v2/keys/service/daymark/status").json()
             return int(json.loads(status["node"]["value"])["optime"])
 
         wait_for("Patroni to record the position", lambda: recorded() >= position)
+
+    def nearly_fill_wal_segment(self, host: int) -> None:
+        """Starts a segment, fills 90% of it, and waits until both standbys have received that."""
+        position = self._sql(host, "postgres", SWITCH_WAL,
+                             "select pg_logical_emit_message(true, '', repeat('x', setting::int / 10 * 9)) "
+                             "from pg_settings where name = 'wal_segment_size'").split()[-1]
+        arrived = f"select count(*) from pg_stat_replication where flush_lsn >= '{position}'"
+        wait_for("the standbys to receive the WAL", lambda: int(self._sql(host, "postgres", arrived)) == 2)
+
+    def disconnect_standbys(self, host: int) -> None:
+        self._sql(host, "postgres", "select pg_terminate_backend(pid, 5000) from pg_stat_replication")
 
     def fill_disk(self, host: int) -> None:
         with (self._disk(host) / "ballast").open("ab", buffering=0) as ballast:

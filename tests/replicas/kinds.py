@@ -101,12 +101,8 @@ def fill_disk(target: Target) -> Iterator[None]:
 
 @contextmanager
 def slow_link(target: Target) -> Iterator[None]:
-    """Meanwhile all clients wait as long as the program's own do.
-
-    It prints how much WAL was written. If the primary is behind the link, each megabyte delays commits by 8 s or more.
-    """
-    stage, database = target.cluster.stage, target.cluster.database
-    wal_before = database.wal_position()
+    """Meanwhile all clients wait as long as the program's own do."""
+    stage = target.cluster.stage
     usual_s, stage.patience_s = stage.patience_s, 30
     link = network.SlowLink(target.leader.number, delay_s=0.05, rate="2mbit")
     yield
@@ -115,8 +111,17 @@ def slow_link(target: Target) -> Iterator[None]:
     if time.monotonic() - asked < 0.1:
         raise Failure("the link is not slow")
     link.remove()
-    print(f"{(database.wal_position() - wal_before) / 1e6:.1f} MB of WAL, ", end="")
     stage.patience_s = usual_s
+
+
+@contextmanager
+def reconnect_over_slow_link(target: Target) -> Iterator[None]:
+    """Congestion can make a standby time out. It then receives the current WAL segment again, and commits wait for that."""
+    database = target.cluster.database
+    database.nearly_fill_wal_segment(target.primary)
+    with slow_link(target):
+        database.disconnect_standbys(target.primary)
+        yield
 
 
 @contextmanager
@@ -140,6 +145,7 @@ KINDS = (
     Kind("freeze", "the leader frozen beyond its lease", freeze_leader, ANY, (LEADER,)),
     Kind("disk", "the primary's disk full", fill_disk, ANY, (PRIMARY,), lasts_s=0),
     Kind("link", "the leader's link at 100 ms and 2 Mbit/s", slow_link, ANY),
+    Kind("reconnect", "both standbys reconnect to a primary behind that link", reconnect_over_slow_link, (PRIMARY,)),
     Kind("ahead", "the leader's clock 10 minutes ahead", partial(shift_clock, 600), ANY),
     Kind("behind", "the leader's clock 10 minutes behind", partial(shift_clock, -600), ANY),
 )
