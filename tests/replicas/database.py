@@ -87,18 +87,17 @@ class Database:
                 if error.errno != errno.ENOSPC:
                     raise
 
-    def exhaust_wal(self, host: int) -> None:
-        """Uses up the segments that were made ahead, as more traffic would, until the server panics."""
-        def panics() -> int:
-            return (self._processes.logs / f"patroni{host}.log").read_text(errors="replace").count("PANIC:")
+    def panics(self, host: int) -> int:
+        return (self._processes.logs / f"patroni{host}.log").read_text(errors="replace").count("PANIC:")
 
+    def exhaust_wal(self, host: int, earlier_panics: int) -> None:
+        """Uses up the segments that were made ahead, as more traffic would, until the server has panicked once more."""
         def step() -> bool:
             self.fill_disk(host)  # a checkpoint may have made room
             with contextlib.suppress(Failure):
-                self._sql(host, "postgres", *[SWITCH_WAL] * 32)
-            return panics() > before
+                self._sql(host, "postgres", f"{SWITCH_WAL} from generate_series(1, 512)")
+            return self.panics(host) > earlier_panics
 
-        before = panics()
         wait_for("the primary to run out of room for its WAL", step, limit_s=20)
 
     def free_disk(self, host: int) -> None:

@@ -92,9 +92,10 @@ def fill_disk(target: Target) -> Iterator[None]:
     Patroni replaces no primary that merely refuses writes, so the test brings the end of the WAL about.
     """
     database = target.cluster.database
+    panics = database.panics(target.primary)  # The usual traffic may exhaust the WAL within those two seconds.
     database.fill_disk(target.primary)
     time.sleep(2)
-    database.exhaust_wal(target.primary)
+    database.exhaust_wal(target.primary, panics)
     yield
     database.free_disk(target.primary)
 
