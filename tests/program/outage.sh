@@ -36,6 +36,14 @@ on_second json 0 '.chips == [{name: "gpu0", resumed: true}]' order apply "$work/
 check "only that GPU works again" states_are "licensed suspended"
 on_second json 0 '.chips[1].resumed' order apply "$work/all.order"
 
+# The beacon is down too, so a restart leaves the GPUs without a signed time.
+succeeds on_second dm down
+succeeds on_second dm up --detach
+eventually "they are in their grace period" states_are "grace grace"
+on_second json 0 '.lifted_by | length == 1 and (.[0] | contains("beacons") and (contains("licence") | not))' gpu why gpu0
+warns_of_restart() { on_second dm status --json | jq -e 'any(.problems[]; .fix | contains("a restart discards"))'; }
+eventually "status warns against another restart" warns_of_restart
+
 # The authority returns without knowing the orders. The GPUs keep their licences, and the orders can be logged late.
 succeeds dm up --detach
 advance_clock 30h

@@ -207,10 +207,10 @@ std::vector<std::string> remedies_of(const Restrictions& gpu, Language language)
     out.push_back(status_phrase::remedy_allowance.format(language));
   } else if (gpu.reason == "gov_fence_outside") {
     out.push_back(status_phrase::remedy_geofence.format(language));
-  } else if (gpu.state == "lapsed") {
-    out.push_back(status_phrase::remedy_lapsed.format(language));
-  } else if (gpu.state == "grace") {
-    out.push_back(status_phrase::remedy_grace.format(language));
+  } else if (gpu.reason == "gov_time_unknown" || gpu.reason == "gov_fence_stale") {
+    out.push_back(status_phrase::remedy_beacons.format(language));
+  } else if (gpu.state == "lapsed" || gpu.state == "grace") {
+    out.push_back(status_phrase::remedy_licence.format(language));
   }
   return out;
 }

@@ -43,6 +43,7 @@ void add_agent_report(const std::string& state_file, agent::AgentState& state) {
   if (!parsed || text_field(*parsed, "chip") != to_hex(state.chip.view())) return;
   nlohmann::json& report = *parsed;
   state.cycle = number_field(report, "cycle").value_or(0);
+  if (state.time.value == 0) state.time = time_field(report, "time").value_or(UnixMillis{});
   state.orders_applied = number_field(report, "orders_applied").value_or(0);
   state.licences_accepted = number_field(report, "licences_accepted").value_or(0);
   state.licence_validity =

@@ -43,6 +43,7 @@ TEST(GpuStatus, AddsTheAgentsReportOnlyForTheSameGpuAndDenial) {
   const std::string file = directory.path() + "/state.json";
   agent::AgentState written;
   written.cycle = 7;
+  written.time = {1'767'000'000'000};
   written.consistent = false;
   written.denial = "unpaid";
   written.appeal_until = {1'767'225'600'000};

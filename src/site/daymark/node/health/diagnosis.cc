@@ -293,8 +293,9 @@ class Diagnosis {
       const Translated text = peer.address.empty()
                                   ? phrase::beacon_without_address.format_all(name)
                                   : phrase::peer_silent.format_all(name, sanitise(peer.address));
-      add(peer.check, peer.name, text,
-          peer.is_local ? phrase::fix_restart.format_all(directory_.logs()) : phrase::fix_peer);
+      Translated local_fix = phrase::fix_restart.format_all(directory_.logs());
+      if (peer.check == Check::beacons) local_fix = phrase::fix_beacon;
+      add(peer.check, peer.name, text, peer.is_local ? local_fix : phrase::fix_peer);
     }
   }
 
@@ -358,9 +359,10 @@ class Diagnosis {
             driver_fix(*failure, facts_.device_files));
         continue;
       }
+      const bool is_beacon = kind.first == "ranging" && !failure->subject.contains("://");
       add(Check::agent, names,
           phrase::agent_fails.format_all(names, sanitise(kind.first), translate(*failure)),
-          restart("host"));
+          is_beacon ? phrase::fix_beacon : restart("host"));
     }
   }
 

@@ -146,6 +146,17 @@ TEST_F(DiagnosisTest, AgentsThatFailAlikeShareOneProblem) {
   EXPECT_EQ(failing(), Names{"authority"});
 }
 
+TEST_F(DiagnosisTest, SilentBeaconWarnsAgainstARestart) {
+  gpu(0).problems = {{"ranging", Failure(errc::net_timeout, facts.authority.url + "/sync")}};
+  EXPECT_FALSE(fix().contains("beacon"));
+  gpu(0).problems = {{"ranging", Failure(errc::net_timeout, "127.0.0.1:7104")}};
+  const std::string advice = fix();
+  EXPECT_TRUE(advice.contains("a restart discards the GPUs' signed time")) << advice;
+  facts.peers = {{Check::beacons, "b1", "127.0.0.1:7104", true}};
+  EXPECT_EQ(failing(), Names{"beacons"});
+  EXPECT_EQ(fix(), advice);
+}
+
 TEST_F(DiagnosisTest, FailingMeterIsAProblemOfTheDriverUnlessTheGpuIsAbsent) {
   facts.host = "node2";
   gpu(1).problems = {{"meter", Failure(errc::device_absent, "GPU-y")}};
