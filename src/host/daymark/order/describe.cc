@@ -1,7 +1,5 @@
 #include "daymark/order/describe.h"
 
-#include <algorithm>
-
 #include "daymark/base/hex.h"
 #include "daymark/base/text.h"
 #include "daymark/base/time.h"

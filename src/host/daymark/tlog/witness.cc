@@ -1,7 +1,5 @@
 #include "daymark/tlog/witness.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "daymark/base/encode.h"

@@ -1,6 +1,5 @@
 #include "daymark/gate/code_scanner.h"
 
-#include <algorithm>
 #include <filesystem>
 
 #include <fcntl.h>

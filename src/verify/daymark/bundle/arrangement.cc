@@ -1,6 +1,5 @@
 #include "daymark/bundle/arrangement.h"
 
-#include <algorithm>
 #include <array>
 
 #include <fmt/format.h>

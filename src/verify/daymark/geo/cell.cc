@@ -1,6 +1,5 @@
 #include "daymark/geo/cell.h"
 
-#include <algorithm>
 #include <numbers>
 
 #include <s2/s2cap.h>

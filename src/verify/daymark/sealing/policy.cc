@@ -1,6 +1,5 @@
 #include "daymark/sealing/policy.h"
 
-#include <algorithm>
 #include <array>
 
 #include "daymark/base/json.h"

@@ -1,7 +1,5 @@
 #include "daymark/evidence/models/model_proof.h"
 
-#include <algorithm>
-
 #include <fmt/format.h>
 
 #include "daymark/base/time.h"

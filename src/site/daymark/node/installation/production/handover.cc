@@ -1,6 +1,5 @@
 #include "daymark/node/installation/production/handover.h"
 
-#include <algorithm>
 #include <filesystem>
 #include <set>
 #include <utility>
