@@ -1,6 +1,7 @@
 #include "daymark/authority/postgres/lease.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "daymark/base/log.h"
 
@@ -9,7 +10,7 @@ namespace daymark::authority::postgres {
 namespace {
 
 constexpr std::string_view beat_sql =
-    "UPDATE lease SET beat = beat + 1, url = $2, pin = $3 WHERE holder = $1";
+    "UPDATE lease SET beat = beat + 1, url = $2, pin = $3 WHERE holder = $1 RETURNING beat";
 
 }  // namespace
 
@@ -41,7 +42,7 @@ Outcome<void> Lease::step(const ReplicaAddress& self) {
     return resign();
   }
   if (seen.token) return now - last_change() >= beat_period ? beat(self) : Outcome<void>{};
-  const bool is_free = !seen.is_alive || row.holder == last_token();
+  const bool is_free = !seen.is_alive || row.holder == last_token() || row.holder == next_token_;
   const bool stands_back = resigned_ && now - *resigned_ < lease_time;
   return is_free && !stands_back ? take(row, self) : Outcome<void>{};
 }
@@ -85,21 +86,20 @@ Outcome<Lease::Row> Lease::read() {
 }
 
 /// The token counts only once its commit is confirmed: then all that earlier leaders wrote is on
-/// the standbys, too.
+/// the standbys, too. Until then every attempt offers the same one, because an attempt that timed
+/// out may still commit, and its replica must recognize the result.
 Outcome<void> Lease::take(const Row& row, const ReplicaAddress& self) {
-  const LeaseToken token = random_.draw<sizeof(LeaseToken)>();
-  {
-    const MutexLock lock(mutex_);
-    token_ = token;
-    is_abandoned_ = true;
-  }
-  DAYMARK_CHECK(database_.transact(
-      store::Pipeline()
-          .add("SELECT take_lease($1, $2, $3)", {row.term, row.beat, ByteView(token)})
-          .add(beat_sql, {ByteView(token), self.url, self.pin})));
+  const ByteView token(next_token_);
+  DAYMARK_TRY(
+      const std::vector<store::PostgresRows> results,
+      database_.transact(store::Pipeline()
+                             .add("SELECT take_lease($1, $2, $3)", {row.term, row.beat, token})
+                             .add(beat_sql, {token, self.url, self.pin})));
+  if (results.back().empty()) return {};
   DAYMARK_TRY(Row now, read());
   note(std::move(now));
   const MutexLock lock(mutex_);
+  token_ = std::exchange(next_token_, random_.draw<sizeof(LeaseToken)>());
   is_abandoned_ = false;
   return {};
 }

@@ -90,10 +90,11 @@ class Lease {
   Random& random_;
   std::optional<TickMillis> resigned_;
   SlowdownWatch slowdown_;
+  LeaseToken next_token_ = random_.draw<sizeof(LeaseToken)>();
   mutable Mutex mutex_;
   Row seen_ DAYMARK_GUARDED_BY(mutex_);
   TickMillis changed_ DAYMARK_GUARDED_BY(mutex_);  ///< when `seen_` was first seen
-  LeaseToken token_ DAYMARK_GUARDED_BY(mutex_){};  ///< the last that this replica tried
+  LeaseToken token_ DAYMARK_GUARDED_BY(mutex_){};  ///< the last that this replica held
   bool is_abandoned_ DAYMARK_GUARDED_BY(mutex_) = true;
 };
 

@@ -1,6 +1,8 @@
 // The lease and its fence, with clocks that the test sets.
 #include "daymark/authority/postgres/lease.h"
 
+#include <thread>
+
 #include <gtest/gtest.h>
 
 #include "daymark/authority/authority_testing.h"
@@ -127,6 +129,38 @@ TEST_F(LeaseTest, ANewTermShutsOutTheOwnEarlierWrites) {
   EXPECT_EQ(verdict(first.session->database().transact(delayed)), "authority_not_leader");
 }
 
+// A commit that waits for a standby keeps the row locked, as the second session does here.
+TEST_F(LeaseTest, ALeaderKeepsItsPriorityAfterAFailedAttempt) {
+  first.lease.abandon(*first.lease.view().token);
+  ASSERT_TRUE(first.session->database().query("SET lock_timeout = 1"));
+  ASSERT_TRUE(second.session->database().query("BEGIN"));
+  ASSERT_TRUE(second.session->database().query("UPDATE lease SET beat = beat + 1"));
+  EXPECT_EQ(verdict(first.lease.step(first.address)), "store_locked");
+  ASSERT_TRUE(second.session->database().query("COMMIT"));
+  ASSERT_TRUE(first.session->database().query("SET lock_timeout = 0"));
+  EXPECT_TRUE(first.step());
+  EXPECT_EQ(first.lease.view().term, 2);
+}
+
+TEST_F(LeaseTest, AnAttemptThatCommitsAfterItsTimeoutIsRecognized) {
+  ASSERT_EQ(verdict(first.lease.resign()), "ok");
+  const std::unique_ptr<Session> session =
+      Session::open(url, {.schema = {}, .patience = seconds(2), .lock_patience = minutes(1)})
+          .value();
+  Lease late(session->database(), second.clock, second.random);
+  store::Postgres& blocker = first.session->database();
+  ASSERT_TRUE(blocker.query("BEGIN"));
+  ASSERT_TRUE(blocker.query("SELECT FROM lease FOR UPDATE"));
+  EXPECT_EQ(verdict(late.step(second.address)), "store_io");
+  EXPECT_EQ(verdict(late.step(second.address)), "store_io");
+  ASSERT_TRUE(blocker.query("COMMIT"));
+  ASSERT_TRUE(blocker.query("DO $$ BEGIN LOCK TABLE lease; END $$"));  // waits for both attempts
+  ASSERT_EQ(blocker.number("SELECT term FROM lease").value(), 2);
+  EXPECT_FALSE(late.view().token);
+  EXPECT_EQ(verdict(late.step(second.address)), "ok");
+  EXPECT_TRUE(late.view().token);
+}
+
 TEST_F(LeaseTest, AWriteOfUnknownOutcomeEndsTheTerm) {
   EXPECT_EQ(verdict(first.session->write(Writer::leader, "SELECT refuse(2300)")),
             "authority_stream_taken");
@@ -135,6 +169,27 @@ TEST_F(LeaseTest, AWriteOfUnknownOutcomeEndsTheTerm) {
                                          "SELECT pg_terminate_backend(pg_backend_pid())")),
             "store_io");
   EXPECT_FALSE(first.session->token());
+}
+
+TEST_F(LeaseTest, AWriteThatANewTermInterruptsDoesNotEndThatTerm) {
+  const std::unique_ptr<Session> writer = Session::open(url).value();
+  writer->lead(first.lease.view().token);
+  store::Postgres& blocker = second.session->database();
+  ASSERT_TRUE(blocker.query("SELECT pg_advisory_lock(7)"));
+  ASSERT_TRUE(writer->database().query("SET lock_timeout = 0"));
+  std::jthread stalled([&] {
+    EXPECT_EQ(verdict(writer->write(Writer::leader, "SELECT pg_advisory_xact_lock(7)")),
+              "store_io");
+  });
+  while (blocker.number("SELECT count(*) FROM pg_locks WHERE objid = 7").value() < 2)
+    std::this_thread::yield();
+  // The token changes before the new term begins, so that the write certainly fails afterwards.
+  const LeaseToken next{1};
+  writer->lead(next);
+  first.lease.abandon(*first.lease.view().token);
+  EXPECT_TRUE(first.step());
+  stalled.join();
+  EXPECT_EQ(writer->token(), next);
 }
 
 TEST_F(LeaseTest, ALeaderThatStoppedInsideATransactionHoldsUpNobody) {

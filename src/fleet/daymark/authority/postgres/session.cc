@@ -28,13 +28,15 @@ store::Pipeline Session::begin(Writer writer) const {
 }
 
 Outcome<std::vector<store::PostgresRows>> Session::commit(const store::Pipeline& work) {
+  const std::optional<LeaseToken> used = token();
   Outcome<std::vector<store::PostgresRows>> rows = database_.transact(work);
   if (rows) {
     rows->erase(rows->begin());
     return rows;
   }
   const Errc code = rows.error().error.code;
-  if (code == errc::store_io || code == errc::authority_not_leader) lead(std::nullopt);
+  const MutexLock lock(mutex_);
+  if (token_ == used && (code == errc::store_io || code == errc::authority_not_leader)) token_ = {};
   return rows;
 }
 

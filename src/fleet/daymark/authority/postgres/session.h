@@ -46,8 +46,8 @@ class Session {
   /// The leader's writes bear this token from now on; without one they are refused.
   void lead(std::optional<LeaseToken> token);
 
-  /// The token is dropped when a write is fenced out or its outcome is unknown: such a write may
-  /// still arrive, and only a new term shuts it out.
+  /// The token is dropped when a write that began under it is fenced out or has an unknown outcome:
+  /// such a write may still arrive, and only a new term shuts it out.
   [[nodiscard]] std::optional<LeaseToken> token() const;
 
   /// Waits for writes under way and refuses all others until the connection ends; this session's
