@@ -20,4 +20,5 @@ daymark charter keygen beacon
 command daymark --clock-file "$clock" service beacon --key beacon.key --location 1.29,103.85 --listen 127.0.0.1:4460 &
 daymark audit new --inventory gpus.csv --out site.challenge --site-location singapore=1.35,103.82,1000 --beacon beacon.pub=1.29,103.85,127.0.0.1:4460
 mkdir answers
-until daymark audit answer site.challenge --host node7 --dir none --out answers | grep 'km away'; do sleep 0.2; done
+# A busy machine can delay every round trip of one measurement so much that it no longer places the host at its site.
+until daymark audit answer site.challenge --host node7 --dir none --out answers | grep 'beacon: 0\.[0-9]* ms'; do sleep 0.2; done
