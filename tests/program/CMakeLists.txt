@@ -5,13 +5,13 @@ set(programs cloud_answers ascend_attestation bmc driver_table ascend_node isola
 # A sanitizer keeps freed memory back: what its programs use says nothing. Others can't load its libraries. 128 answers take minutes,
 # and schedulers, engines and short permits don't wait for programs that start slowly.
 if(NOT DAYMARK_SANITIZE)
-  list(APPEND programs many_evidences pcp auditor_afternoon slurm_gate slurm_gres slurm_install containers gate_systemd gate_enforce gate_gpus gate_upgrade redteam_all proxy kubernetes_api_server)
+  list(APPEND programs many_evidences pcp slow_round_trip auditor_afternoon slurm_gate slurm_gres slurm_install containers gate_systemd gate_enforce gate_gpus gate_upgrade redteam_all proxy kubernetes_api_server)
 endif()
 # These tests start an installation, which takes the first free ports, including those of another one that is restarting. Each gets
 # its own network namespace if the machine allows it. Otherwise they run one at a time, as those that use a system service always do.
 set(installations ascend_node chinese_start up host metering join backup alerts kubernetes usage_report reconcile fleet seal models_gate
   proposals production chip_operations gpu_discovery lifecycle doctor doctor_report jobs sync mixed_versions locate_fleet geofence_amendment clock
-  consequences outage third_edition usage_statement network metering_fleet watch appeals ageing reverse_proxies)
+  consequences outage third_edition usage_statement network metering_fleet watch appeals ageing reverse_proxies slow_round_trip)
 set(one_at_a_time gate_enforce slurm slurm_gate slurm_gres stocktake containers)
 execute_process(COMMAND ${PROJECT_SOURCE_DIR}/tests/own-network true RESULT_VARIABLE shared_network ERROR_QUIET)
 if(shared_network)

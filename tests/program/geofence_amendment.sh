@@ -29,7 +29,8 @@ keys=$DAYMARK_HOME/law/keys
 compile=(fence compile --fleet --not-country CN --fail-at-most 10)
 
 check "a fleet starts" dm up --detach --chips simulated:1 --location 1.35,103.82 || exit
-eventually "a geofence is compiled" dm "${compile[@]}" --out "$work/fence.json"
+succeeds tests/await-short-round-trips.sh --clock-file "$work/clock"
+check "a geofence is compiled" dm "${compile[@]}" --out "$work/fence.json"
 check "it names its zone and its beacon" jq -e 'keys == ["alternatives", "faults"] and
   (.alternatives[0] | .zone.name == "not in CN" and .clauses[0].beacon == 0 and (.clauses[0].key | length) == 64)' "$work/fence.json"
 old=$(dm charter show "$DAYMARK_HOME/law/fleet.charter" --json 2>/dev/null | jq -r 'first(.. | .beacons? // empty)[0].name')

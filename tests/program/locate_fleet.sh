@@ -15,7 +15,8 @@ gpu_is() { on_clock status --chip gpu0 --json | jq -e "$1"; } # FILTER
 
 # The fleet's own beacon.
 succeeds on_clock up --detach --enforce --chips simulated:2 --location 1.35,103.82
-eventually "the beacon measures both GPUs" on_clock locate --all --near Singapore --within 500
+succeeds tests/await-short-round-trips.sh --clock-file "$work/clock"
+check "the beacon places both GPUs" on_clock locate --all --near Singapore --within 500
 json 0 '(.summary | test("^within [0-9]+ km of Singapore; not in mainland China$")) and .level == "L1" and .age_s < 600 and .trial and
   (.landmarks | length == 1)' locate --chip gpu0 --not-country cn --svg "$work/one.svg"
 check "the map has the sentence" grep -q "not in mainland China" "$work/one.svg"

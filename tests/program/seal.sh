@@ -33,6 +33,7 @@ policy() { # FILE MEMBERS…
 
 dm up --detach --chips simulated:2 --place 1.35,103.82 --json >"$work/up" 2>"$work/err" || { cat "$work/err"; exit 1; }
 fingerprint=$(jq -r .fingerprint "$work/up")
+succeeds tests/await-short-round-trips.sh --clock-file "$work/clock"
 mkdir -p "$work/data/deep"
 echo secret >"$work/data/a.txt"
 head -c 3000000 /dev/urandom >"$work/data/deep/b.bin"
