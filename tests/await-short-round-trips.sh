@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Waits until the latest round trip to every GPU of the running trial is under 1 ms: await-short-round-trips.sh [DAYMARK OPTION…]
 #
-# A busy machine can delay a whole measurement, which then rightly places the GPU nowhere near its beacon. The host would measure
+# A busy machine can delay a whole measurement, which then cannot show that the GPU is near its beacon. The host would measure
 # again only after an hour. It also measures when it starts, so this script restarts the trial after each slow measurement.
 set -euo pipefail
 deadline=$((SECONDS + 50))
