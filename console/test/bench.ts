@@ -25,7 +25,7 @@ async function timed(work: () => unknown): Promise<number> {
 function shownAfter(page: Page, text: string) {
   return page.evaluate(async (wanted) => {
     let stall = 0;
-    while (!document.body.textContent?.includes(wanted)) {
+    while (!document.body.textContent.includes(wanted)) {
       const before = performance.now();
       await new Promise((done) => setTimeout(done, 20));
       stall = Math.max(stall, performance.now() - before - 20);

@@ -4,9 +4,11 @@ export {
   concatBytes as concat,
   hexToBytes as fromHex,
   utf8ToBytes as utf8,
-} from '@noble/hashes/utils';
+} from '@noble/hashes/utils.js';
 
 export type Bytes = Uint8Array;
+/** What fetch, Response and Blob accept. All of the page's bytes qualify, as it shares no memory. */
+export type UnsharedBytes = Uint8Array<ArrayBuffer>;
 
 export function equal(a: Bytes, b: Bytes): boolean {
   return a.length === b.length && a.every((byte, i) => byte === b[i]);
@@ -17,7 +19,7 @@ export function toBase64(bytes: Bytes): string {
 }
 
 /** Throws on every spelling but the canonical one (RFC 4648 §3.5). */
-export function fromBase64(text: string): Bytes {
+export function fromBase64(text: string): UnsharedBytes {
   const binary = atob(text);
   if (btoa(binary) !== text) throw new Error('base64 is not canonical');
   const bytes = new Uint8Array(binary.length);
@@ -27,7 +29,7 @@ export function fromBase64(text: string): Bytes {
 
 /** Decodes the page's own base64 of gzip. The browser's decoders are much faster than a script's. */
 export async function unpack(packed: string): Promise<Bytes> {
-  const native = Uint8Array as { fromBase64?: (text: string) => Bytes };
+  const native = Uint8Array as { fromBase64?: (text: string) => UnsharedBytes };
   const stream = new Response(native.fromBase64?.(packed) ?? fromBase64(packed)).body?.pipeThrough(
     new DecompressionStream('gzip'),
   );

@@ -1,6 +1,6 @@
 // One instance of the core. It has no files, no clock and no network: only random bytes and
 // the browser's Unicode tables.
-import { randomBytes } from '@noble/hashes/utils';
+import { randomBytes } from '@noble/hashes/utils.js';
 import type { Bytes } from '../base/bytes';
 import { decodeCharacter } from './charsets';
 

@@ -1,5 +1,5 @@
 // The authority's public HTTP interface (docs/reference/http-api.md). Nothing that it answers is trusted.
-import type { Bytes } from '../base/bytes';
+import type { Bytes, UnsharedBytes } from '../base/bytes';
 import { list, object, optional, parse, type Shape, text, tuple, unsigned } from '../base/shape';
 import { second, sleep } from '../base/time';
 import { typingPause } from '../base/typing';
@@ -100,7 +100,7 @@ export class Api {
       const response = await fetch(this.address + path, {
         method: body ? 'POST' : 'GET',
         headers,
-        body,
+        body: body as UnsharedBytes | string | undefined,
         cache: 'no-store',
         redirect: 'error',
         signal: AbortSignal.timeout(patience),

@@ -50,6 +50,6 @@ export async function consequencesOf(api: Api, { encoded }: Proposal): Promise<C
     const answer = await api.json('/consequences', answerShape, file);
     return { ...answer, changes: answer.changes.map((change) => change.text[language]) };
   } catch (error) {
-    throw new Error(failureText(error));
+    throw new Error(failureText(error), { cause: error });
   }
 }

@@ -1,5 +1,5 @@
 // Writes and verifies dossiers. The core decides everything; this file only passes the input on.
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { unzipSync, zipSync } from 'fflate';
 import { type Bytes, equal, toHex, utf8 } from '../base/bytes';
 import { must } from '../base/shape';

@@ -1,6 +1,6 @@
 // Credentials are made here; the authority is told their hashes.
-import { sha256 } from '@noble/hashes/sha2';
-import { randomBytes } from '@noble/hashes/utils';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { randomBytes } from '@noble/hashes/utils.js';
 import { fromHex, toHex } from '../base/bytes';
 import { list, object, oneOf, optional, text } from '../base/shape';
 import type { Api } from './api';

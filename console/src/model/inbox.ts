@@ -1,5 +1,5 @@
 // Keeps the list of proposals and of GPUs that ask to join up to date.
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { concat, fromHex, toHex } from '../base/bytes';
 import { bytes, list } from '../base/shape';
 import { minute, second, sleep } from '../base/time';

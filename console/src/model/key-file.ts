@@ -1,6 +1,6 @@
 // A party's key file: the text that `daymark charter keygen` writes, encrypted with a passphrase in the age
 // format, so that `age --decrypt` turns it back into a key for the command line.
-import { randomBytes } from '@noble/hashes/utils';
+import { randomBytes } from '@noble/hashes/utils.js';
 import { armor, Decrypter, Encrypter } from 'age-encryption';
 import { type Bytes, textOfFile, toHex } from '../base/bytes';
 import { must } from '../base/shape';
@@ -59,6 +59,6 @@ export async function decryptKey(encrypted: Bytes, passphrase: string): Promise<
     return normalisedText(await decrypter.decrypt(encrypted));
   } catch (error) {
     const isIntact = String(error).includes('no identity matched');
-    throw new Error(say(isIntact ? 'key.wrongPassphrase' : 'key.damaged'));
+    throw new Error(say(isIntact ? 'key.wrongPassphrase' : 'key.damaged'), { cause: error });
   }
 }

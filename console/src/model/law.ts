@@ -1,5 +1,5 @@
 // The charter that the user trusts, those that follow from it, and what is proven under them.
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { type Bytes, fromHex, toHex } from '../base/bytes';
 import { bytes, list, must, text, tuple } from '../base/shape';
 import type { Appeal, Charter, Head, Order } from '../core/questions';

@@ -1,7 +1,7 @@
 // Compares this page with a release's checksums. That catches a damaged, outdated or re-saved copy.
 // A forged page could skip the comparison, so the manual also has users hash the file themselves.
-import { sha256 } from '@noble/hashes/sha2';
-import { type Bytes, textOfFile, toHex } from '../base/bytes';
+import { sha256 } from '@noble/hashes/sha2.js';
+import { type Bytes, textOfFile, toHex, utf8 } from '../base/bytes';
 import { must } from '../base/shape';
 import { say } from '../words/language';
 import { isSaved } from './access';
@@ -15,7 +15,7 @@ const ownFile = isSaved ? `<!doctype html>${document.documentElement.outerHTML}`
 let ownDigest: string | undefined;
 
 export function pageDigest(): string {
-  return (ownDigest ??= toHex(sha256(ownFile)));
+  return (ownDigest ??= toHex(sha256(utf8(ownFile))));
 }
 
 export function isPageChecked(): boolean {

@@ -1,6 +1,6 @@
 // This tab's connection to an authority, with the user's key and inbox. A key is never stored, so
 // signing in with one replaces the connection without reloading the page.
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { toHex } from '../base/bytes';
 import { must } from '../base/shape';
 import { say } from '../words/language';

@@ -1,13 +1,14 @@
 // Files that come into the page and leave it. None of them passes a server on its way.
 import { useState } from 'preact/hooks';
-import { type Bytes } from '../base/bytes';
+import { type Bytes, type UnsharedBytes } from '../base/bytes';
 import { must } from '../base/shape';
 import { minute } from '../base/time';
 import { say } from '../words/language';
 
 export function download(name: string, content: Bytes | string) {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([content], { type: 'application/octet-stream' }));
+  const part = content as UnsharedBytes | string;
+  link.href = URL.createObjectURL(new Blob([part], { type: 'application/octet-stream' }));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), minute);

@@ -66,7 +66,7 @@ function Details({ names, input, change }: Section & { names: (keyof typeof deta
       {names.map((name) => (
         <Field key={name} label={say(name === 'date' ? 'dossier.date' : `audit.${name}`)}>
           <input
-            {...(detailFields[name] as object)}
+            {...detailFields[name]}
             value={input.details[name]}
             onInput={({ currentTarget: { value } }) =>
               change(({ details }) => ({ details: { ...details, [name]: value } }))

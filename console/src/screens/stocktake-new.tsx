@@ -1,5 +1,5 @@
 // Creates the challenge and the auditor's private list from an inventory file.
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { useState } from 'preact/hooks';
 import { fromHex, toHex } from '../base/bytes';
 import { must } from '../base/shape';

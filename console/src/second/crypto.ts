@@ -1,6 +1,6 @@
 // Hashes and signatures of the second verifier, by another library than the core's.
-import { ed25519 } from '@noble/curves/ed25519';
-import { sha256 } from '@noble/hashes/sha2';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { type Bytes, concat, fromHex, toHex, utf8 } from '../base/bytes';
 
 const rememberedMax = 4096;
@@ -31,8 +31,8 @@ export function isSigned(key: string, message: Bytes, signature: Bytes): boolean
   if (signature.length !== 64) return false;
   const all = hashOf(fromHex(key), signature, message);
   if (remembered.has(all)) return true;
-  if (!ed25519.verify(signature, message, key, { zip215: false })) return false;
-  if (ed25519.Point.fromHex(signature.subarray(0, 32)).isSmallOrder()) return false;
+  if (!ed25519.verify(signature, message, fromHex(key), { zip215: false })) return false;
+  if (ed25519.Point.fromBytes(signature.subarray(0, 32)).isSmallOrder()) return false;
   if (remembered.size === rememberedMax) remembered.clear();
   remembered.add(all);
   return true;

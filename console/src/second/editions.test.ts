@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { ed25519 } from '@noble/curves/ed25519';
+import { ed25519 } from '@noble/curves/ed25519.js';
 import { shipped } from '../../test/paths';
 import { type Bytes, fromHex, toHex, utf8 } from '../base/bytes';
 import { encode, type Item, Tagged } from '../base/cbor';

@@ -1,0 +1,2 @@
+// script/console bundles the imported style sheets into one.
+declare module '*.css';
