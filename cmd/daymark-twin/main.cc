@@ -16,7 +16,8 @@ namespace {
 /// Sanitizer builds use real signatures in this program too.
 bool has_ideal_signatures() {
   const std::array<ByteView, 1> nothing{};
-  const ByteView sign = crypto::ed25519_sign({}, nothing).bytes;
+  const auto signature = crypto::ed25519_sign({}, nothing);
+  const ByteView sign = signature.bytes;
   return equal(sign.first(32), sign.last(32));
 }
 
