@@ -12,7 +12,8 @@ from pathlib import Path
 from audit_image import cli, driver, initrd, measurements, medium, packages, uki
 from audit_image.modules import Kernel
 from audit_image.root import Verity
-from audit_image.tools import ImageError
+from audit_image.staging import CXX_RUNTIME, LIBRARIES, Staging
+from audit_image.tools import ImageError, run
 
 CHECKSUM, CERTIFICATE_ENTRY = 152, 232
 
@@ -89,6 +90,24 @@ class Files(unittest.TestCase):
         self.assertIsNone(packages.find(self.directory, "link"))
         inside = self.write("bin/sh")
         self.assertEqual(packages.find(self.directory, "absent", "link"), inside)
+
+    @unittest.skipUnless(os.uname().machine == "x86_64", "the image is for x86-64")
+    def test_only_a_packaged_libstdcxx_that_is_too_old_is_replaced(self) -> None:
+        for name in ("bin/busybox", "lib64/ld-linux-x86-64.so.2"):
+            self.write(f"tree/{name}")
+        program, packaged = self.directory / "program", self.write(f"tree/{LIBRARIES}/{CXX_RUNTIME}")
+        run("c++", "-o", program, self.write("program.cc", b"int main() { throw 1; }"))
+        run("cc", "-shared", "-o", packaged, self.write("empty.c", b"int unused;"))
+        old = Staging(self.directory / "old", self.directory / "tree")
+        old.add("bin/program", program)
+        staged = (old.directory / LIBRARIES / CXX_RUNTIME).read_bytes()
+        self.assertIn(b"CXXABI_1.3", staged)
+        self.assertEqual(old.host_libraries[CXX_RUNTIME], hashlib.sha256(staged).hexdigest())
+
+        packaged.write_bytes(staged)
+        recent = Staging(self.directory / "recent", self.directory / "tree")
+        recent.add("bin/program", program)
+        self.assertNotIn(CXX_RUNTIME, recent.host_libraries)
 
     def test_the_initrd_ignores_times_and_the_order_of_creation(self) -> None:
         for time, name in enumerate(("one/a", "one/b", "two/b", "two/a")):

@@ -120,11 +120,11 @@ vm_copy() { # SOURCE DESTINATION : copies a file, or a directory's contents, to 
   return $status
 }
 
-vm_install() { # PROGRAM DESTINATION : copies a program or library of this machine, and the shared libraries that the guest lacks
+vm_install() { # PROGRAM DESTINATION : copies a program or library of this machine, our libstdc++, and the shared libraries that the guest lacks
   local name path present
   vm_copy "$1" "$2" && present=$(vm ldconfig -p) || return
   while read -r name _ path _; do
-    [[ $present == *[[:space:]]"$name "* ]] || vm_copy "$path" "/usr/local/lib/$name" || return
+    [[ $name != libstdc++.* && $present == *[[:space:]]"$name "* ]] || vm_copy "$path" "/usr/local/lib/$name" || return
   done < <(ldd "$1" | grep ' => /')
   vm ldconfig
 }

@@ -8,6 +8,7 @@ from . import packages
 from .tools import GUEST_SCRIPTS, ImageError, run
 
 LIBRARIES = "usr/lib/x86_64-linux-gnu"
+CXX_RUNTIME = "libstdc++.so.6"
 # There is no /bin/sh, because the kernel would start it on the console if it could not start /init.
 APPLETS = "awk cat dd grep head insmod ip losetup mount nsenter od sleep sort switch_root timeout tr udhcpc".split()
 
@@ -49,6 +50,21 @@ class Staging:
                     for entry in re.findall(r"^ +R(?:UN)?PATH +(.+)$", headers, re.M) for directory in entry.split(":") if directory]
         for library in re.findall(r"^ +NEEDED +([^/\s]+)$", headers, re.M):
             self.add_library(library, run_path)
+        self.require_cxx_runtime(re.findall(r" ((?:GLIBCXX|CXXABI)_[\d.]+)$", headers.partition("Version References:")[2], re.M))
+
+    def require_cxx_runtime(self, versions: list[str]) -> None:
+        """Replaces Debian's libstdc++ with this machine's if it lacks one of the symbol versions, as for a development build."""
+        def suffices(library: Path) -> bool:
+            return set(versions) <= set(run("objdump", "--private-headers", library).split())
+
+        name = f"{LIBRARIES}/{CXX_RUNTIME}"
+        if not versions or suffices(self.directory / name):
+            return
+        known = re.findall(rf"^\s{re.escape(CXX_RUNTIME)} \(libc6,x86-64.* => (.+)$", run("/sbin/ldconfig", "-p"), re.M)
+        if not (source := next(filter(suffices, map(Path, known)), None)):
+            raise ImageError(f"The program or the driver needs a newer {CXX_RUNTIME} than Debian 12 or this machine has. Install one.")
+        self.host_libraries[CXX_RUNTIME] = hashlib.sha256(source.read_bytes()).hexdigest()
+        self.add(name, source)
 
     def add_packaged(self, *names: str) -> None:
         for name in names:
