@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(daymark VERSION 0.2.0 LANGUAGES C CXX ASM
   DESCRIPTION "Governance of AI accelerators that works in daylight")
 
@@ -15,9 +15,11 @@ set(DAYMARK_SANITIZE "" CACHE STRING "Sanitizers, e.g. address,undefined or thre
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF) # Daymark has no C++ modules, and scanning for them would turn unity builds off.
 # One position-independence flag for libraries and programs, so that they share a precompiled header.
 add_compile_options(-fPIC)
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
+include(DaymarkCompiler)
 
 find_program(DAYMARK_CCACHE ccache)
 if(DAYMARK_CCACHE)
@@ -62,7 +64,7 @@ else()
   pkg_check_modules(TSS2 REQUIRED tss2-esys tss2-mu tss2-rc tss2-tctildr)
   find_path(PROTOZERO_INCLUDE_DIR protozero/pbf_reader.hpp REQUIRED)
 endif()
-find_package(Boost 1.81 REQUIRED)
+find_package(Boost 1.81 CONFIG REQUIRED)
 find_package(GeographicLib REQUIRED)
 
 # The libraries and the program are compiled alike with and without the tests, so script/demo and script/test share one build.

@@ -10,17 +10,14 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Sources are compiled several at a time (preset base): what one file keeps to itself is no surprise to the next.
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow
     -Wshadow=local -Wno-subobject-linkage>)
-  # g++ 12 raises these falsely inside std::vector::insert and std::expected at -O1 and above.
-  target_compile_options(daymark_flags INTERFACE
-    $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-error=dangling-pointer
-      -Wno-error=stringop-overread -Wno-error=stringop-overflow -Wno-error=array-bounds
-      -Wno-error=maybe-uninitialized -Wno-error=restrict>)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow>) # as above
   # Checks the annotations of base/mutex.h. The order of locks is part of the "beta" group.
   target_compile_options(daymark_flags INTERFACE
     $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wthread-safety -Wthread-safety-beta>)
-  # libstdc++ 12's stable_sort calls what it declares deprecated. What is deprecated for us g++ tells.
+  # DAYMARK_TRY names its temporaries with __COUNTER__, which every supported compiler has.
+  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-c2y-extensions>)
+  # clang reports deprecations inside the templates of system headers, such as RapidCheck's. g++ reports those in our own code.
   target_compile_options(daymark_flags INTERFACE -Wno-deprecated-declarations)
 endif()
 if(DAYMARK_SANITIZE)

@@ -2,7 +2,6 @@
 #pragma once
 
 #ifdef DAYMARK_PCH_CODEGEN
-#include "pch_traits.h"
 // Format strings are checked at run time here. The sanitizer's build, g++ and clang-tidy check them
 // at compile time.
 #if !__has_feature(address_sanitizer)

@@ -1,5 +1,5 @@
 # The verifier of the console: the program's own sources as one WebAssembly module. script/wasm builds it.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(daymark_core LANGUAGES C CXX)
 get_filename_component(root ${PROJECT_SOURCE_DIR}/../.. ABSOLUTE)
 set(sodium ${root}/build/libsodium/src/libsodium)

@@ -22,9 +22,9 @@ else()
   set(CMAKE_CROSSCOMPILING_EMULATOR qemu-${DAYMARK_ARCH} -L ${CMAKE_SYSROOT})
 endif()
 
-set(CMAKE_C_COMPILER clang-19)
-set(CMAKE_CXX_COMPILER clang++-19)
-set(CMAKE_ASM_COMPILER clang-19)
+set(CMAKE_C_COMPILER clang-22)
+set(CMAKE_CXX_COMPILER clang++-22)
+set(CMAKE_ASM_COMPILER clang-22)
 # Without contraction into fused multiply-adds, which aarch64 has and baseline x86-64 lacks, both architectures round alike.
 set(daymark_target_flags --gcc-install-dir=${daymark_toolchain}/gcc -pthread -ffp-contract=off -fstack-protector-strong
   -D_FORTIFY_SOURCE=2 -ffunction-sections -fdata-sections -Qunused-arguments)
@@ -38,7 +38,7 @@ string(APPEND CMAKE_CXX_FLAGS_INIT " -stdlib++-isystem ${daymark_toolchain}/gcc/
 
 # --exclude-libs keeps the static libraries out of the dynamic symbol table, so that a library which is loaded later (libpq, a PKCS#11
 # module, a driver) binds to the system's OpenSSL, zlib and libstdc++, and never to ours.
-set(daymark_link_flags "-fuse-ld=lld-19 -static-libstdc++ -static-libgcc -Wl,--exclude-libs,ALL,--as-needed,--gc-sections,-z,relro,-z,now")
+set(daymark_link_flags "-fuse-ld=lld-22 -static-libstdc++ -static-libgcc -Wl,--exclude-libs,ALL,--as-needed,--gc-sections,-z,relro,-z,now")
 if(DAYMARK_ARCH STREQUAL "aarch64")
   string(APPEND daymark_link_flags ",-z,max-page-size=65536,-z,common-page-size=65536") # Some kernels have pages of 64 KiB.
 endif()

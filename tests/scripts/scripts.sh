@@ -7,7 +7,7 @@ trap 'rm -rf "$work"' EXIT
 . tests/program/checks.sh
 . script/common.sh
 
-for name in bootstrap build console demo fuzz package test; do
+for name in bootstrap build console demo fuzz install-compilers package test; do
   same "$name --help" 1 "$(cd / && "$1/script/$name" --help | grep -c "^Usage: script/$name")"
   "script/$name" --no-such-option 2>/dev/null
   same "$name with a wrong option" 2 $?
@@ -82,11 +82,19 @@ mkdir "$work/system/build/s2geometry"
 mock id 'echo 0'
 mock dpkg-query true
 # shellcheck disable=SC2016 # the mock expands it
-mock apt-cache 'case $2 in clang-2[01] | libboost1.83-dev | libs2-dev | libabsl-dev) echo "Candidate: 1" ;; *) echo "Candidate: (none)" ;; esac'
+mock apt-cache 'case $2 in clang-23 | libboost1.83-dev | libs2-dev | libabsl-dev) echo "Candidate: 1" ;; *) echo "Candidate: (none)" ;; esac'
 mock apt-get 'case $* in "install -y"*) echo "apt $*" >>asked ;; esac'
+with_versions() { mock g++ "echo $1" && mock cmake "echo cmake version $2" && mock node "echo v$3"; } # GCC CMAKE NODE
+for versions in "15.2.0 4.4.0 26.0.0" "16 4.3.9 26.0.0"; do
+  # shellcheck disable=SC2086 # three words
+  with_versions $versions && bootstrap build
+  same "an old GCC or CMake: $versions" "3 1 " "$? $(grep -c 'GCC 16 or CMake 4.4.*install-compilers' "$work/err") $(asked_for '.*')"
+done
+with_versions 16 4.10.0 24.11.0 && bootstrap console
+same "an old Node.js" "3 1 " "$? $(grep -c 'Node.js 26' "$work/err") $(asked_for '.*')"
 mock conda 'mkdir -p build/conda/bin && echo "conda $*" >>asked'
 bootstrap build
-same "the first packages that apt offers" "apt clang-20 libboost1.83-dev libs2-dev" "$(asked_for '^\w+|(clang|libboost|libs2|libabsl)\S*')"
+same "the first packages that apt offers" "apt clang-23 libboost1.83-dev libs2-dev" "$(asked_for '^\w+|(clang|libboost|libs2|libabsl)\S*')"
 mock apt-get 'echo "E: Unable to locate package mold"; exit 100'
 bootstrap build services
 same "a group that only apt has" "3 1" "$? $(grep -c 'package mold.*"services"' "$work/err")"

@@ -3,8 +3,8 @@
 #
 # Usage: tests/systems/other-systems.sh [--route debian13|conda] [--test] [--keep DIRECTORY]
 #
-#   --route  Try only one route. debian13 runs as root and uses apt. conda runs as an ordinary user on a system without a compiler,
-#            with a copy of this machine's micromamba.
+#   --route  Try only one route. debian13 runs as root and uses script/install-compilers and apt. conda runs as an ordinary user on a
+#            system without a compiler. Both use a copy of this machine's micromamba.
 #   --test   Also run script/test.
 #   --keep   Keep the roots in DIRECTORY, and reuse those that are there, with their builds. tests/systems/enter.sh enters one.
 set -euo pipefail
@@ -25,7 +25,7 @@ done
 cd "$(dirname "$0")/../.."
 fail() { echo "other-systems: $1" >&2; exit 1; }
 [ "$(id -u)" = 0 ] || fail "This check needs root."
-[ "${routes[*]}" = debian13 ] || command -v micromamba >/dev/null || fail "The route conda needs micromamba in PATH."
+command -v micromamba >/dev/null || fail "This check needs micromamba in PATH."
 script/bootstrap systems
 if [ -z "$roots" ]; then
   roots=$(mktemp -d -p "${TMPDIR:-/var/tmp}")
@@ -74,12 +74,17 @@ prepare_conda() {
   cp "$(command -v micromamba)" "$root/usr/local/bin/"
 }
 
+prepare_debian13() {
+  cp "$(command -v micromamba)" "$root/usr/local/bin/"
+  [ -e "$root/usr/local/bin/g++" ] || inside script/install-compilers
+}
+
 try_route() { # ROUTE
   local root=$roots/$1 user=root
   [ "$1" != conda ] || user=builder
   [ -d "$root" ] || make_root
   copy_source
-  [ "$1" != conda ] || prepare_conda
+  "prepare_$1"
   inside tests/scripts/demo.sh
   inside env -i build/dev/cmd/daymark/daymark --version
   [ $with_tests = 0 ] || inside script/test

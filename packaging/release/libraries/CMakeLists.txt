@@ -1,6 +1,6 @@
 # The parts of S2, GeographicLib and elfutils that Daymark uses, compiled from Debian's sources in SOURCES. Their own build systems
 # compile several times as much. The headers come from Debian's binary packages.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(daymark_release_libraries LANGUAGES C CXX)
 
 # Debian has no static S2.

@@ -7,9 +7,7 @@ if(CMAKE_SYSTEM_PROCESSOR MATCHES "^(x86_64|AMD64|amd64)$")
   # g++ otherwise sorts a product's sums by kind, which leaves it with more of them than registers.
   set_source_files_properties(kernel_avx2.cc PROPERTIES COMPILE_OPTIONS
     "-mavx2;-mfma;-ffp-contract=off;-O3;$<$<CXX_COMPILER_ID:GNU>:-fno-tree-reassoc;-fno-tree-ter>")
-  # g++ 12 takes an operand that its own shifts leave undefined for a mistake (GCC bug 105593).
-  set_source_files_properties(kernel_ifma.cc PROPERTIES COMPILE_OPTIONS
-    "-mavx512f;-mavx512ifma;-O3;$<$<CXX_COMPILER_ID:GNU>:-Wno-uninitialized;-Wno-maybe-uninitialized>")
+  set_source_files_properties(kernel_ifma.cc PROPERTIES COMPILE_OPTIONS "-mavx512f;-mavx512ifma;-O3")
   set_source_files_properties(kernels.cc PROPERTIES COMPILE_DEFINITIONS DAYMARK_LANES_X86)
 endif()
 set_source_files_properties(kernel_portable.cc kernel_ifma_emulated.cc PROPERTIES COMPILE_OPTIONS "-O2")

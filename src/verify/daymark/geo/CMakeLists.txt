@@ -14,3 +14,5 @@ if(EXISTS ${S2_INCLUDE_DIR}/s2/s2cell_iterator.h)
   set_source_files_properties(country.cc margin.cc PROPERTIES COMPILE_DEFINITIONS _GLIBCXX23_CONSTEXPR=)
 endif()
 daymark_optimize(daymark_geo)
+# Debian's Abseil, which S2 includes, uses <ciso646>. libstdc++ answers that with a #warning.
+target_compile_options(daymark_geo PRIVATE -Wno-cpp)

@@ -8,7 +8,7 @@ if(DAYMARK_REDUCED)
 else()
   set(sources cgroup_programs.cc elf_object.cc kernel.cc objects.cc ring.cc)
   pkg_check_modules(LIBBPF ${required} libbpf>=1.0)
-  find_program(DAYMARK_BPF_CLANG NAMES clang-19 clang-20 clang-21 clang-22 clang ${required} DOC "The clang that compiles the eBPF programs")
+  find_program(DAYMARK_BPF_CLANG NAMES clang-22 clang-23 clang ${required} DOC "The clang that compiles the eBPF programs")
 endif()
 
 daymark_library(os_bpf
