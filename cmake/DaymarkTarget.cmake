@@ -10,6 +10,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # Sources are compiled several at a time (preset base): what one file keeps to itself is no surprise to the next.
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow
     -Wshadow=local -Wno-subobject-linkage>)
+  # The default level 2 reports every braced list in a branch of ?: or && as a pointer that may dangle.
+  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wdangling-pointer=1>)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow>) # as above
   # Checks the annotations of base/mutex.h. The order of locks is part of the "beta" group.

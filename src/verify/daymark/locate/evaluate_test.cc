@@ -1,5 +1,7 @@
 #include "daymark/locate/evaluate.h"
 
+#include <string_view>
+
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
@@ -18,7 +20,7 @@ EvaluateRequest quick() {
   return out;
 }
 
-const ZoneTally& zone_of(const Evaluation& evaluation, ZoneKind kind, const std::string& name) {
+const ZoneTally& zone_of(const Evaluation& evaluation, ZoneKind kind, std::string_view name) {
   const auto found = std::ranges::find_if(evaluation.zones, [&](const ZoneTally& zone) {
     return zone.kind == kind && zone.name == name;
   });
