@@ -33,10 +33,11 @@ jobs:
         with:
           fetch-depth: 0 # script/lint compares with an earlier commit.
           persist-credentials: false
-      # script/bootstrap installs Kubernetes and Helm with micromamba.
+      # The scripts install the compilers, Kubernetes and Helm with micromamba.
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
+      - run: script/install-compilers
       - uses: actions/cache@v4
         with:
           path: ${{ env.CCACHE_DIR }}
