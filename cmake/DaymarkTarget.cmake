@@ -12,6 +12,9 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     -Wshadow=local -Wno-subobject-linkage>)
   # The default level 2 reports every braced list in a branch of ?: or && as a pointer that may dangle.
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wdangling-pointer=1>)
+  # When it optimises, g++ raises these falsely inside std::expected, std::sort and std::vector::insert.
+  target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-error=maybe-uninitialized
+    -Wno-error=array-bounds>)
 elseif(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(daymark_flags INTERFACE $<$<AND:$<BOOL:${DAYMARK_WARNINGS}>,$<COMPILE_LANGUAGE:CXX>>:-Wno-shadow>) # as above
   # Checks the annotations of base/mutex.h. The order of locks is part of the "beta" group.
