@@ -13,11 +13,14 @@ trap 'stop_mock; rm -rf "$work"' EXIT
 export DAYMARK_HOME=$work/home
 . "$source/tests/program/checks.sh"
 cd "$work" || exit
+# script/bootstrap installs the mock's library for conda-forge's Python or for Debian's.
+python=python3
+$python -c 'import cryptography' 2>/dev/null || python=/usr/bin/python3
 
 serve() { # OPTION… : replaces the mock, and points all services of $fetch at it
   stop_mock
   rm -f url requests
-  "$source/tools/mock_collateral.py" --port "${DAYMARK_TEST_PORT:-0}" "$@" >url 2>requests &
+  $python "$source/tools/mock_collateral.py" --port "${DAYMARK_TEST_PORT:-0}" "$@" >url 2>requests &
   mock=$!
   until_true test -s url || { cat requests && exit 1; }
   url=$(<url)
