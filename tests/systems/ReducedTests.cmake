@@ -19,8 +19,9 @@ daymark_skip_tests("this build has no ldns" ENTRIES locate_fleet guide_locate gu
 daymark_skip_tests("this build has no libbpf" UNIT ElfObject.* GateProgramTest.* KernelGateTest.*
   ENTRIES device_gate egress gate_enforce gate_gpus guide_enforcement)
 daymark_skip_tests("this build has no protozero" NOT_BUILT gpu_request_test.cc kubelet_test.cc)
+daymark_skip_tests("the builder of the audit image needs Debian packages" ENTRIES audit_image_builder)
 daymark_skip_tests("this build has no tpm2-tss" UNIT TpmNamesTest.* TpmQuote.SaysWhyThereIsNoTpm
-  ENTRIES audit_image_builder governor_eat guide_tpm seal_tpm stocktake tpm_port NOT_BUILT nv_rate_test.cc tss_test.cc)
+  ENTRIES governor_eat guide_tpm seal_tpm stocktake tpm_port NOT_BUILT nv_rate_test.cc tss_test.cc)
 
 find_program(swtpm swtpm NO_CACHE)
 if(swtpm) # Without it, this test leaves out its TPM by itself.
