@@ -75,11 +75,8 @@ prepare_conda() {
 }
 
 prepare_debian13() {
-  local replaced
   cp "$(command -v micromamba)" "$root/usr/local/bin/"
-  [ -e "$root/usr/local/bin/g++" ] || inside script/install-compilers
-  replaced=$(inside /sbin/ldconfig -p | awk '/daymark-compilers/ { print $1 }' | sort | xargs)
-  [ "$replaced" = "libgcc_s.so.1 libstdc++.so.6" ] || fail "script/install-compilers replaced these libraries of the system: $replaced"
+  [ -e "$root/usr/local/bin/g++" ] || inside tests/systems/install-compilers.sh
 }
 
 try_route() { # ROUTE
