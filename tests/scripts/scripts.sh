@@ -78,6 +78,8 @@ bootstrap() { # GROUP…
 asked_for() { grep -oE -- "$1" "$work/system/asked" | xargs; } # PATTERN
 bootstrap build
 same "without a package manager" "3 1" "$? $(grep -c 'no apt.*install micromamba' "$work/err")"
+env -i PATH="$work/system/bin" "$work/system/script/build" 2>"$work/err"
+same "a build before the packages are installed" "3 1" "$? $(grep -c 'Run script/bootstrap' "$work/err")"
 mkdir "$work/system/build/s2geometry"
 mock id 'echo 0'
 mock dpkg-query true
