@@ -14,13 +14,15 @@ command -v slurmctld slurmd srun >/dev/null || { finish "slurm gres: needs the p
 
 mkdir -p "$slurm" "$dev"/{dri,nvidia-caps}
 for file in nvidia{0..3} nvidia-caps/nvidia-cap{21,22,30,31} dri/{card1,renderD{128,136,144}} davinci{0..7}; do mknod -m 666 "$dev/$file" c 1 5; done
-printf '#!/bin/sh\nDAYMARK_JOBS=%s exec %s\n' "$work/jobs" "$PWD/packaging/slurm/prolog.sh" | install /dev/stdin "$work/prolog"
+# As on separate machines, each node has a directory of its own. Two prologs of one job would remove each other's temporary file.
+# shellcheck disable=SC2016 # the prolog expands it
+printf '#!/bin/sh\nDAYMARK_JOBS=%s/$SLURMD_NODENAME exec %s\n' "$work/jobs" "$PWD/packaging/slurm/prolog.sh" | install /dev/stdin "$work/prolog"
 
 start() { start_slurm "Prolog=$work/prolog" || { tail -n 5 "$slurm"/*.log; fail "Slurm does not start"; finish; exit; }; }
-clear_slurm() { stop_slurm && rm -r "${slurm:?}"/*; }
+clear_slurm() { stop_slurm && rm -r "${slurm:?}"/* "$work/jobs"; } # Job IDs start from 1 again.
 gets() { # NODE EXPECTED SRUN_OPTION… : the devices, the GPUs on all nodes, and those on this node
   # shellcheck disable=SC2016 # the job expands it
-  same "$1, ${*:3}" "$2" "$(timeout 60 srun --quiet --nodelist "$1" "${@:3}" sh -c 'cat "$0/slurm-$SLURM_JOB_ID"' "$work/jobs" 2>&1 |
+  same "$1, ${*:3}" "$2" "$(timeout 60 srun --quiet --nodelist "$1" "${@:3}" sh -c 'cat "$0/$SLURMD_NODENAME/slurm-$SLURM_JOB_ID"' "$work/jobs" 2>&1 |
     sed -n "/PROLOG/d; s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p; /error/p" | head -n 3 | xargs)"
 }
 
@@ -56,23 +58,23 @@ gets npu09 "3 2" --gres=npu:b:2 --job-name=$'x\n   JOB_GRES=npu:0\n     Nodes=np
 # Each node finds the size of a job whose nodes have different numbers of GPUs.
 sizes() { # SRUN_OPTION…
   # shellcheck disable=SC2016 # the job expands it
-  timeout 60 srun --quiet --nodes=2 "$@" sh -c 'cat "$0/slurm-$SLURM_JOB_ID"' "$work/jobs" | sed -n 's/^DAYMARK_CHIPS=//p' | xargs
+  timeout 60 srun --quiet --nodes=2 "$@" sh -c 'cat "$0/$SLURMD_NODENAME/slurm-$SLURM_JOB_ID"' "$work/jobs" | sed -n 's/^DAYMARK_CHIPS=//p' | xargs
 }
 same "unequal nodes with several types" "5 5" "$(sizes --nodelist typed,amd --gpus=5)"
 same "a long list in the job's name does not hide the nodes" "5 5" \
   "$(sizes --nodelist typed,amd --gpus=5 --job-name=$'x\n     Nodes=n[1-2000000] CPU_IDs=0 Mem=0 GRES=')"
 # The last task of an array has the array's ID, and the first part of a heterogeneous job has that job's.
-batch_gets() { # WHAT EXPECTED SBATCH_OPTION…
-  local job
-  job=$(sbatch --parsable --output /dev/null "${@:3}" --wrap true)
-  until_true test -e "$work/jobs/slurm-$job"
-  same "$1" "$2" "$(sed -n "/PROLOG/d; s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p" "$work/jobs/slurm-$job" | sed 's/davinci[45]/davinci4-5/' | xargs)"
+batch_gets() { # WHAT EXPECTED NODE SBATCH_OPTION…
+  local record
+  record=$work/jobs/$3/slurm-$(sbatch --parsable --output /dev/null --nodelist "${@:3}" --wrap true)
+  until_true test -e "$record"
+  same "$1" "$2" "$(sed -n "/PROLOG/d; s|$dev/||g; s/^DAYMARK_[A-Z_]*=//p" "$record" | sed 's/davinci[45]/davinci4-5/' | xargs)"
 }
-batch_gets "the last task of an array" "davinci4-5 1 1" --nodelist npu09 --gres=npu:a:1 --array=1-2
-batch_gets "the first part of a heterogeneous job" "davinci0,davinci1 2 2" --nodelist npu08 --gres=npu:b:2 : --nodelist npu09 --gres=npu:b:2
-table=$(stat -c %i.%y "$work/jobs/.gres-typed")
+batch_gets "the last task of an array" "davinci4-5 1 1" npu09 --gres=npu:a:1 --array=1-2
+batch_gets "the first part of a heterogeneous job" "davinci0,davinci1 2 2" npu08 --gres=npu:b:2 : --nodelist npu09 --gres=npu:b:2
+table=$(stat -c %i.%y "$work/jobs/typed/.gres-typed")
 gets typed "nvidia2 1 1" --gres=gpu:a:1
-same "slurmd is asked for its devices only once" "$table" "$(stat -c %i.%y "$work/jobs/.gres-typed")"
+same "slurmd is asked for its devices only once" "$table" "$(stat -c %i.%y "$work/jobs/typed/.gres-typed")"
 
 clear_slurm
 cat >"$slurm/gres.conf" <<END
@@ -87,7 +89,7 @@ gets mps "nvidia1 1 1" --gres=mps:50
 same "unequal nodes with one type" "5 5" "$(sizes --gpus=5)"
 same "a job that the controller does not describe keeps its devices, and its size is estimated" \
   "DAYMARK_DEVICES=$dev/nvidia2 DAYMARK_CHIPS=2 DAYMARK_CHIPS_HERE=1" \
-  "$(DAYMARK_JOBS=$work/jobs SLURMD_NODENAME=mps SLURM_JOB_ID=999 SLURM_JOB_GPUS=1 SLURM_JOB_NUM_NODES=2 packaging/slurm/job_gres.sh 2>&1 |
+  "$(DAYMARK_JOBS=$work/jobs/mps SLURMD_NODENAME=mps SLURM_JOB_ID=999 SLURM_JOB_GPUS=1 SLURM_JOB_NUM_NODES=2 packaging/slurm/job_gres.sh 2>&1 |
     grep -E '^DAYMARK_(DEVICES|CHIPS)' | xargs)"
 
 # Slurm's own simulation of AutoDetect. The links give the PCI order, which here differs from that of the minor numbers.
