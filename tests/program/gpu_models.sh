@@ -30,9 +30,14 @@ succeeds daymark down
 succeeds up
 check "status names the operator's peak" says 'which the operator supplied' --clock-file "$work/clock" status
 advance_clock 2m
+# Each record rounds its upper bound up to a whole tera-operation. The comparison uses whole milliseconds, because a floating-point
+# division can turn a rate of exactly 500 into 499.99999999999994.
 signed_rates() {
-  daymark --clock-file "$work/clock" usage report --by chip --json |
-    jq -e '.proven and [.lines[] | .flop_high / 1e12 / .chip_seconds | floor] == [756, 500, 752]'
+  daymark --clock-file "$work/clock" usage report --by chip --json | jq -c '
+    def is_bounded_by($peak): (.chip_seconds * 1000 | round) as $ms | ((.flop_high / 1e12 | round) * 1000 - $ms * $peak) as $excess
+      | $ms > 0 and $excess >= 0 and $excess < 1000 * .records;
+    if .proven and (.lines | length == 3 and (.[0] | is_bounded_by(756.5)) and (.[1] | is_bounded_by(500)) and (.[2] | is_bounded_by(752)))
+    then true else {proven, lines: [.lines[]? | {records, chip_seconds, flop_high}]} | halt_error(1) end'
 }
 eventually "the upper bounds are the peaks" signed_rates
 succeeds daymark down
